@@ -11,6 +11,9 @@ import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.APPLICATIONS)
 @Timeout(900)
 final class ApplicationComparisonE2E {
+    private static final int FIVE_RUNS_SECONDS = 5 * 900;
+
     @Test
     void aBrokerPausesOnRocketmq4() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V4));
@@ -75,11 +80,13 @@ final class ApplicationComparisonE2E {
     }
 
     @Test
+    @Timeout(FIVE_RUNS_SECONDS)
     void aBrokerPausesUnderDefaultClientsOfRocketmq4() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withDefaults());
     }
 
     @Test
+    @Timeout(FIVE_RUNS_SECONDS)
     void aBrokerPausesUnderDefaultClientsOfRocketmq5() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V5).withDefaults());
     }
@@ -126,11 +133,17 @@ final class ApplicationComparisonE2E {
 
     private static void assertNoCellFails(Part part) throws IOException, InterruptedException {
         assertThat(part.cells()).as("the chosen cells").isNotEmpty();
-        Path table = tableOf(part.label());
-        try (Lab lab = Lab.open(part.label(), Duration.ofMinutes(15))) {
-            assertThat(new PartRun(lab, part).play(table))
-                    .as("the failures in %s", table)
-                    .isEmpty();
-        }
+        List<Map<Cell, Map<Side, Outcome>>> runs = new ArrayList<>();
+        do {
+            String label = part.label() + (runs.isEmpty() ? "" : "-run-" + (runs.size() + 1));
+            try (Lab lab = Lab.open(label, Duration.ofMinutes(15))) {
+                runs.add(new PartRun(lab, part).play(tableOf(label)));
+            }
+        } while (Judgement.needsAnotherRun(part, runs));
+        assertThat(Judgement.failuresOfMedians(part, runs))
+                .as(
+                        "the failures in the medians of %s runs, whose tables are beside %s",
+                        runs.size(), tableOf(part.label()))
+                .isEmpty();
     }
 }

@@ -1,9 +1,12 @@
 package io.github.raftns.e2e.applications;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,9 +16,13 @@ import java.util.stream.Stream;
  *
  * <p>Two figures are not compared. A consumer that is not orderly has no order. And a free producer with the agent sends
  * faster than stock's during a pause, so its failed sends have the limit that the agent promises.
+ *
+ * <p>A broker checks about a fifth of the transactions twice under either server, and in a long pause twice as many
+ * sends succeed under raftns. So the repeats of transactions are compared for each acknowledged message.
  */
 final class Judgement {
     private static final int FAILED_SENDS_WITH_AGENT_MAX = 5;
+    private static final int RUNS_MAX = 5;
 
     /** @param figure empty if the side had too little traffic to show anything */
     record Failure(Cell cell, Side side, Optional<Figure> figure, long value, long limit) {
@@ -30,6 +37,38 @@ final class Judgement {
     private Judgement() {}
 
     static List<Failure> failures(Part part, Cell cell, Map<Side, Outcome> outcomes) {
+        return failures(part, cell, outcomes, EnumSet.allOf(KnownDifference.class));
+    }
+
+    /**
+     * Compares the medians of an odd number of runs, without {@link KnownDifference#CONSUMER_LISTED_WRONGLY}. That row is
+     * meant for chance, so raftns must not need it in most runs.
+     */
+    static List<Failure> failuresOfMedians(Part part, List<Map<Cell, Map<Side, Outcome>>> runs) {
+        Set<KnownDifference> rows = EnumSet.complementOf(EnumSet.of(KnownDifference.CONSUMER_LISTED_WRONGLY));
+        List<Failure> failures = new ArrayList<>();
+        runs.get(0).forEach((cell, sides) -> {
+            Map<Side, Outcome> medians = new LinkedHashMap<>();
+            for (Side side : sides.keySet()) {
+                medians.put(
+                        side,
+                        Outcome.median(runs.stream()
+                                .map(run -> run.get(cell).get(side))
+                                .toList()));
+            }
+            failures.addAll(failures(part, cell, medians, rows));
+        });
+        return failures;
+    }
+
+    /** Returns whether a part whose runs have each passed must run again. It runs once, three times or five times. */
+    static boolean needsAnotherRun(Part part, List<Map<Cell, Map<Side, Outcome>>> runs) {
+        return runs.size() % 2 == 0
+                || (runs.size() < RUNS_MAX && !failuresOfMedians(part, runs).isEmpty());
+    }
+
+    private static List<Failure> failures(
+            Part part, Cell cell, Map<Side, Outcome> outcomes, Set<KnownDifference> rows) {
         List<Failure> failures = new ArrayList<>();
         outcomes.forEach((side, outcome) -> {
             if (!outcome.hadTraffic()) {
@@ -37,7 +76,7 @@ final class Judgement {
             }
             if (side.server() == Side.Server.RAFTNS) {
                 for (Figure figure : Figure.values()) {
-                    long limit = limit(part, cell, side, figure, outcomes);
+                    long limit = limit(part, cell, side, figure, outcomes, rows);
                     if (figure.of(outcome) > limit) {
                         failures.add(new Failure(cell, side, Optional.of(figure), figure.of(outcome), limit));
                     }
@@ -47,7 +86,8 @@ final class Judgement {
         return failures;
     }
 
-    private static long limit(Part part, Cell cell, Side side, Figure figure, Map<Side, Outcome> outcomes) {
+    private static long limit(
+            Part part, Cell cell, Side side, Figure figure, Map<Side, Outcome> outcomes, Set<KnownDifference> rows) {
         if (figure == Figure.REORDERED && !cell.workload().consumesInOrder()) {
             return Long.MAX_VALUE;
         }
@@ -55,10 +95,20 @@ final class Judgement {
             return FAILED_SENDS_WITH_AGENT_MAX;
         }
         return Stream.of(Side.STOCK, new Side(Side.Server.STOCK, side.agent()))
-                .mapToLong(stock -> KnownDifference.limit(
-                        figure, new KnownDifference.Case(part, cell, side, figure.of(outcomes.get(stock)))))
+                .mapToLong(stock -> underStock(figure, cell, outcomes.get(stock), outcomes.get(side)))
+                .map(value -> KnownDifference.limit(figure, new KnownDifference.Case(part, cell, side, value), rows))
                 .min()
                 .orElseThrow();
+    }
+
+    /** Returns stock's figure. Its repeats of transactions are scaled to as many messages as raftns has acknowledged. */
+    private static long underStock(Figure figure, Cell cell, Outcome stock, Outcome raftns) {
+        if (figure != Figure.REPEATED || cell.workload() != Workload.TRANSACTIONAL) {
+            return figure.of(stock);
+        }
+        return figure.of(stock)
+                * raftns.counts().acknowledged()
+                / Math.max(1, stock.counts().acknowledged());
     }
 
     /** Returns whether the agent's own limit on failed sends applies. It is meant for ten sends a second. */

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,55 @@ final class JudgementTest {
                 .containsExactly("late");
         assertThat(judgeCounts(PAUSE, Workload.TRANSACTIONAL, Counts.Kind.LATE, 0, 5))
                 .containsExactly("late");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TRANSACTIONAL, 200, 20, 52",
+        "TRANSACTIONAL, 100, 20, 32",
+        "TRANSACTIONAL, 50, 20, 22",
+        "TRANSACTIONAL, 200, 0, 12",
+        "KEYED_MARKED, 200, 20, 22"
+    })
+    void onlyTheRepeatsOfTransactionsAreComparedForEachAcknowledgedMessage(
+            Workload workload, int acknowledged, int repeatedOfStocksHundred, int limit) {
+        IntFunction<List<String>> judged = repeated -> failures(
+                Part.of(Event.PAUSE_PAST_LEASE, Part.Releases.V5),
+                workload,
+                Map.of(Side.STOCK, repeating(100, repeatedOfStocksHundred), RAFTNS, repeating(acknowledged, repeated)));
+
+        assertThat(judged.apply(limit)).isEmpty();
+        assertThat(judged.apply(limit + 1)).containsExactly("repeated");
+    }
+
+    /** Each word is one run: the seconds of delay at the affected broker under stock and under raftns. */
+    @ParameterizedTest
+    @CsvSource({
+        "0:10, false, false",
+        "130:0, false, false",
+        "130:135, false, false",
+        "0:130, true, true",
+        "0:130 0:0 0:0, false, false",
+        "0:130 130:130 130:0, false, false",
+        "0:130 0:130 0:0, true, true",
+        "0:130 0:130 0:0 0:0 0:0, false, false",
+        "0:130 0:0 0:130 0:0 0:130, false, true"
+    })
+    void aPartThatNeedsALongDelayRunsAgainAndItsMediansDecide(String delays, boolean runsAgain, boolean mediansFail) {
+        Part part = PAUSE.withDefaults();
+        List<Map<Cell, Map<Side, Outcome>>> runs = delaying(delays);
+
+        assertThat(runs)
+                .allSatisfy(run -> run.forEach((cell, sides) ->
+                        assertThat(Judgement.failures(part, cell, sides)).isEmpty()));
+        assertThat(Judgement.needsAnotherRun(part, runs)).isEqualTo(runsAgain);
+        assertThat(Judgement.failuresOfMedians(part, runs)).hasSize(mediansFail ? 1 : 0);
+    }
+
+    @Test
+    void anEvenNumberOfRunsDecidesNothing() {
+        assertThat(Judgement.needsAnotherRun(PAUSE.withDefaults(), delaying("0:130 130:0")))
+                .isTrue();
     }
 
     @Test
@@ -161,6 +211,21 @@ final class JudgementTest {
 
     private static List<String> judgeWithAgent(Workload workload, Traffic withAgent) {
         return judge(workload, Map.of(Side.STOCK, PROMPT, STOCK_WITH_AGENT, withAgent, RAFTNS_WITH_AGENT, withAgent));
+    }
+
+    private static Outcome repeating(int acknowledged, int repeated) {
+        return new Outcome(true, new Counts(acknowledged, Map.of(Counts.Kind.REPEATED, repeated)), 0, 0, 0, 0);
+    }
+
+    private static List<Map<Cell, Map<Side, Outcome>>> delaying(String runs) {
+        Function<String, Outcome> delayed =
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, Long.parseLong(seconds) * 1_000, 0);
+        return Stream.of(runs.split(" "))
+                .map(run -> run.split(":"))
+                .map(run -> Map.of(
+                        new Cell(Workload.CLUSTERING, Client.V5_5_1),
+                        Map.of(Side.STOCK, delayed.apply(run[0]), RAFTNS, delayed.apply(run[1]))))
+                .toList();
     }
 
     private static Traffic failing(int count, long second) {

@@ -11,8 +11,8 @@ import static io.github.raftns.e2e.applications.Figure.REPEATED;
 import static io.github.raftns.e2e.applications.Figure.SLOW;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Lists by how much a side with raftns may exceed stock. Whatever no row allows fails the comparison, and so does a
@@ -77,14 +77,6 @@ enum KnownDifference {
     /** A broker checks a transaction again if it has not yet stored the result of the last check. */
     TRANSACTION_CHECKED_TWICE(at -> at.workload() == Workload.TRANSACTIONAL, Map.of(REPEATED, 12)),
 
-    /**
-     * A broker checks about a fifth of these transactions twice, under either server. In a pause of over two minutes,
-     * twice as many sends succeed under raftns, so twice as many messages repeat.
-     */
-    MORE_TRANSACTIONS_TO_CHECK(
-            at -> at.workload() == Workload.TRANSACTIONAL && at.event() == Event.PAUSE_PAST_LEASE && !at.hasAgent(),
-            Map.of(REPEATED, 24)),
-
     /** A queue that changes hands is read again from its stored offset, which may be before all that was waiting. */
     QUEUE_CHANGES_HANDS(
             at -> at.event().changesReadableQueues() && !at.workload().hasOrderedTopic(),
@@ -97,7 +89,8 @@ enum KnownDifference {
 
     /**
      * A resumed broker may read a default consumer's heartbeat after the close of its connection, or the close last. It
-     * then lists that consumer twice for two minutes, or not at all until its next heartbeat and rebalance.
+     * then lists that consumer twice for two minutes, or not at all until its next heartbeat and rebalance. This row
+     * allows almost all that a run can see, so it excuses only single runs, and not the medians of several.
      */
     CONSUMER_LISTED_WRONGLY(
             at -> at.hasDefaultsInAPause()
@@ -140,10 +133,10 @@ enum KnownDifference {
         this.sizes = sizes;
     }
 
-    /** Returns the highest value that passes. */
-    static long limit(Figure figure, Case compared) {
+    /** Returns the highest value that passes by these rows. */
+    static long limit(Figure figure, Case compared, Set<KnownDifference> rows) {
         return compared.underStock()
-                + Stream.of(values())
+                + rows.stream()
                         .filter(known -> known.applies.test(compared))
                         .mapToInt(known -> known.sizes.getOrDefault(figure, 0))
                         .max()

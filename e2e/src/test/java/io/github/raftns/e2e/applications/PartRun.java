@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -47,8 +48,8 @@ final class PartRun {
         timeline = Timeline.beginningAt(System.currentTimeMillis(), part.event());
     }
 
-    /** Writes the table of the cells to that file, and returns what has failed. */
-    List<String> play(Path table) throws IOException, InterruptedException {
+    /** Writes the table of the cells to that file, asserts that nothing has failed, and returns the figures. */
+    Map<Cell, Map<Side, Outcome>> play(Path table) throws IOException, InterruptedException {
         applications.schedule(timeline);
         feed(timeline.eventMillis() - Timeline.LEAD_MILLIS, timeline.eventMillis(), true);
         assertThat(applications.startFailures(timeline))
@@ -81,7 +82,8 @@ final class PartRun {
         failures.forEach(failure -> remarks.add("FAILED: " + failure));
         results.writeRecords(records);
         results.writeTable(table, remarks);
-        return failures;
+        assertThat(failures).as("the failures in %s", table).isEmpty();
+        return results.outcomes();
     }
 
     private void feed(long fromMillis, long untilMillis, boolean affectedRuns) throws IOException {

@@ -40,6 +40,10 @@ final class Results {
         }
     }
 
+    Map<Cell, Map<Side, Outcome>> outcomes() {
+        return outcomes;
+    }
+
     List<Judgement.Failure> failures() {
         return outcomes.entrySet().stream()
                 .flatMap(cell -> Judgement.failures(part, cell.getKey(), cell.getValue()).stream())
