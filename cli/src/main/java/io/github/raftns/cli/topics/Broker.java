@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -200,11 +201,25 @@ final class Broker {
                 Map.of("group", subscription.group(), "topic", subscription.topic(), "readable", false));
     }
 
-    /** A broker can lose one of two first offsets of a subscription that it gets at once, so read them back. */
+    /**
+     * A broker creates a subscription's table of offsets without a lock, so it can lose one of two first offsets that it
+     * gets at once. This therefore stores one offset of each subscription before it sends the others.
+     */
     void storeOffsets(Map<Queue, Long> offsets) {
+        Set<Subscription> seen = new HashSet<>();
+        List<Queue> first = new ArrayList<>();
+        List<Queue> others = new ArrayList<>();
+        for (Queue queue : offsets.keySet()) {
+            (seen.add(queue.subscription()) ? first : others).add(queue);
+        }
+        storeAtOnce(first, offsets);
+        storeAtOnce(others, offsets);
+    }
+
+    private void storeAtOnce(List<Queue> queues, Map<Queue, Long> offsets) {
         channel.askAll(
                 BrokerRequest.UPDATE_CONSUMER_OFFSET,
-                offsets.keySet(),
+                queues,
                 queue -> {
                     Map<String, Object> fields = queue.fields();
                     fields.put("commitOffset", offsets.get(queue));

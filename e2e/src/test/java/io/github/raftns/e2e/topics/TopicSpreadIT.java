@@ -55,11 +55,9 @@ final class TopicSpreadIT {
                 "what it leaves", line -> line.contains("copies stay read-only on broker-b"), SpreadLab.TIMEOUT);
         first.awaitExit(SpreadLab.TIMEOUT);
         assertThat(servers.ns(1, "topics check --all")).containsPattern("broker-b +orders +unfinished");
-        // A broker can lose some of a group's first offsets. Only a run that opens the topic reads them back.
-        assertThat(b.offsets("orders", "stopped")).containsOnly(0);
+        assertThat(b.offsets("orders", "stopped")).containsExactly(0, 0, 0, 0);
 
         assertThat(servers.spread(0, "--apply --wait 0s")).contains("finish 4 queues", "Copied 1 topic");
-        assertThat(b.offsets("orders", "stopped")).containsExactly(0, 0, 0, 0);
         awaitSendsTo(application, "orders", "broker-a", "broker-b");
         awaitState(
                 application,
