@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks admin writes that are sent to each node in turn, as {@code mqadmin} does, or to any one node. */
 @Timeout(180)
 class AdministrationIT {
-    /** Ordinal of RocketMQ 5.3.3. */
-    private static final int VERSION = 479;
+    private static final int VERSION = Release.V5_3.version();
 
     private static final long SEED = 20_261_201;
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private Cluster cluster;
 
     /** @param counts what the answer's fields are, and are each time */
@@ -71,11 +71,6 @@ class AdministrationIT {
             assertThat(broker.register(node).code()).isZero();
         }
         cluster.stabilise();
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

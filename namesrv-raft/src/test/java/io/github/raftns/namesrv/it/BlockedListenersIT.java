@@ -32,8 +32,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -50,6 +50,8 @@ class BlockedListenersIT {
 
     private final Queue<Thread> blocked = new ConcurrentLinkedQueue<>();
     private volatile CountDownLatch endOfTest = new CountDownLatch(1);
+
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
@@ -62,11 +64,6 @@ class BlockedListenersIT {
         endOfTest.countDown();
         endOfTest = new CountDownLatch(1);
         blocked.clear();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

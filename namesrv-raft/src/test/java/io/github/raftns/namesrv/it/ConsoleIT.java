@@ -7,7 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConsoleIT {
     private static final String ODD_TOPIC = "a;b&c=d +%<i>\u4e2d";
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
@@ -31,11 +32,6 @@ class ConsoleIT {
         assertThat(first.register(1).code()).isZero();
         assertThat(cluster.broker("broker-b").withTopics("Orders").register(1).code())
                 .isZero();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

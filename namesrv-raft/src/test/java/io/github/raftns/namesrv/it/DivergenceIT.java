@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DivergenceIT {
+    @AutoClose
     private Cluster cluster;
+
     private Operator operator;
 
     @BeforeAll
@@ -34,11 +36,6 @@ class DivergenceIT {
                         .code())
                 .isZero();
         cluster.stabilise();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,16 +28,13 @@ class ExpiryIT {
     private static final Duration BEAT = Duration.ofMillis(300);
 
     private final AtomicReference<IOException> deaf = new AtomicReference<>();
+
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of());
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

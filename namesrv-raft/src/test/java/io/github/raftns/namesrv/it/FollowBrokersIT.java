@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowBrokersIT {
     private static final int V4_9_7 = 407;
 
+    @AutoClose
     private Cluster cluster;
+
     private Operator operator;
 
     @BeforeEach
@@ -41,11 +43,6 @@ class FollowBrokersIT {
                 directory,
                 Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s", "raft.serveStaleFor", "0s"));
         operator = new Operator(cluster);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

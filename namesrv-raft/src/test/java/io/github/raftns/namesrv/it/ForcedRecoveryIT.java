@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,18 +18,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForcedRecoveryIT {
+    @AutoClose
     private Cluster cluster;
+
     private Operator operator;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of());
         operator = new Operator(cluster);
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -39,6 +39,7 @@ class FreshReadIT {
     private static final Duration SHORT = Duration.ofMillis(200);
     private static final int VERSION = Release.V5_3.version();
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
@@ -49,11 +50,6 @@ class FreshReadIT {
     @AfterEach
     void verify() {
         cluster.healAndVerify();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HealingIT {
+    @AutoClose
     private Cluster cluster;
+
     private Operator operator;
 
     @BeforeAll
@@ -26,11 +28,6 @@ class HealingIT {
         // Otherwise a node without a quorum may serve the stale state that it has.
         cluster = Cluster.start(directory, Map.of("raft.serveStaleFor", "0s", "raft.maxStaleness", "2s"));
         operator = new Operator(cluster);
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,16 +27,12 @@ class IsolatedNodeIT {
     private static final String ISOLATIONS = "raftns_isolations_total";
     private static final String CLOSED = "raftns_isolation_closed_total";
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of("raft.maxStaleness", MAX_STALENESS.toMillis() + "ms"));
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

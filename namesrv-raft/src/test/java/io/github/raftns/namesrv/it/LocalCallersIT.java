@@ -15,7 +15,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -38,6 +38,8 @@ class LocalCallersIT {
     private static final String REFUSAL = "cluster commands are accepted only";
 
     private SecurityFiles files;
+
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
@@ -48,11 +50,6 @@ class LocalCallersIT {
         cluster.configure(STRICT, "raft.trustLoopback", "false");
         cluster.numbers().forEach(cluster::start);
         cluster.stabilise();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @ParameterizedTest

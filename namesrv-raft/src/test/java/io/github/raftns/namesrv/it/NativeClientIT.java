@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NativeClientIT {
+    @AutoClose
     private Cluster cluster;
+
     private NameServerClient client;
 
     @BeforeAll
@@ -53,11 +55,6 @@ class NativeClientIT {
     void verify() {
         client.close();
         cluster.healAndVerify();
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.github.raftns.rpc.message.ResponseCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,16 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProbesIT {
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of("raft.probeAfter", "1s"));
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

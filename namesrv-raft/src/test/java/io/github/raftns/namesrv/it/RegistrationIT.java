@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -23,16 +23,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegistrationIT {
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of());
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

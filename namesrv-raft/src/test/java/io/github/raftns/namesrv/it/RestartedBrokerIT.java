@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,23 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RestartedBrokerIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** Ordinal of RocketMQ 5.3.3. */
-    private static final int VERSION = 479;
+    private static final int VERSION = Release.V5_3.version();
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeEach
     void start() {
         // A grace that outlasts the test, so that the broker is always back within it.
         cluster = Cluster.start(directory, Map.of("raft.disconnectGrace", "60s", "raft.fenceAfter", "0s"));
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoreIT {
+    @AutoClose
     private Cluster cluster;
+
     private Path backup;
 
     @BeforeAll
@@ -36,11 +38,6 @@ class RestoreIT {
                 .isZero();
         backup = directory.resolve("backup");
         new Operator(cluster).run("backup", backup.toString());
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     @Test

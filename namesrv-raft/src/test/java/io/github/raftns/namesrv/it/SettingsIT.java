@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,22 +21,17 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsIT {
     private static final int UPDATE = 318;
     private static final int READ = 319;
-    /** Ordinal of RocketMQ 5.3.3. */
-    private static final int VERSION = 479;
+    private static final int VERSION = Release.V5_3.version();
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory, Map.of("orderMessageEnable", "true"));
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,22 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks two brokers that claim the same name and id, through every node. */
 @Timeout(120)
 class StrictNamesIT {
-    /** Ordinal of RocketMQ 5.3.3. */
-    private static final int VERSION = 479;
+    private static final int VERSION = Release.V5_3.version();
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory, Map.of());
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,9 @@ class UntrustedDirectoryIT {
     @TempDir
     Path directory;
 
+    @AutoClose
     private Cluster cluster;
+
     private Items items;
 
     @BeforeEach
@@ -36,11 +38,6 @@ class UntrustedDirectoryIT {
         cluster = Cluster.start(directory, Map.of());
         items = new Items(cluster, "items");
         items.put(1, "first");
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

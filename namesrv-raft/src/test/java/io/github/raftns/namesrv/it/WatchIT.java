@@ -34,7 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -48,16 +48,12 @@ class WatchIT {
     private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
     private static final String WATCHED = "raftns_watched_topics";
 
+    @AutoClose
     private Cluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = Cluster.start(directory, Map.of("raft.maxStaleness", MAX_STALENESS.toMillis() + "ms"));
-    }
-
-    @AfterAll
-    void close() {
-        cluster.close();
     }
 
     /** A broker's topics grow in number, one after the other, while every node is lost once, in one way or another. */
