@@ -251,6 +251,18 @@ class NsDrainWithBrokersIT {
     }
 
     @Test
+    void aDeposedLeaderDoesNotHideTheConflictThatItsSuccessorKnows() {
+        FakeNode successor = cluster.node(2);
+        a.afterEachCount = () -> successor.status = successor.status.toBuilder()
+                .setRole("LEADER")
+                .setTerm(cluster.node(1).status.getTerm() + 1)
+                .addNameConflicts(Finding.newBuilder().setBroker("a"))
+                .build();
+
+        assertThat(run(4, "drain a --quiet-time 0s --wait-max 1s")).contains("name-conflict");
+    }
+
+    @Test
     void aConnectedGroupThatNamesNoSubscriptionIsNotAbsent() {
         a.addReader("orders", "billing", "{0:10,1:7}");
         a.connected.put("billing", "audit");

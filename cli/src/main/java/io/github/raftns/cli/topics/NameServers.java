@@ -25,6 +25,7 @@ import io.github.raftns.rpc.wire.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class NameServers {
         NodeStatus leader = replies.stream()
                 .map(CompletableFuture::join)
                 .filter(status -> status.getRole().equals("LEADER"))
-                .findFirst()
+                .max(Comparator.comparingLong(NodeStatus::getTerm)) // a deposed leader may not know it yet
                 .orElseThrow(() -> new TopicsFailure("no leader answers, and only a leader knows whether two brokers"
                         + " claim the name " + broker + "; run this again when ns status shows one"));
         return leader.getNameConflictsList().stream()

@@ -29,8 +29,4 @@ public record SpreadResult(
         /** The topic was not opened, because a group that may read it could skip its messages. */
         HELD_BACK
     }
-
-    public boolean isComplete() {
-        return left.isEmpty() && failure.isEmpty();
-    }
 }

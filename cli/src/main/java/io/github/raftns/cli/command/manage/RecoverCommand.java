@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -35,9 +37,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {"  ns recover", "  ns recover --confirm HISTORY_ID --lost 2,3"})
 public final class RecoverCommand implements Callable<Integer> {
-    /** The options that the printed command repeats, so that it reaches the same nodes. */
-    private static final List<String> REPEATED_OPTIONS =
-            List.of("--address", "--http", "--token-file", "--timeout", "--wait");
+    /** The printed command repeats all other options, so that it reaches the same nodes with the same rights. */
+    private static final List<String> NOT_REPEATED = List.of("--json", "--confirm", "--lost");
 
     @Mixin
     private AdminOptions admin;
@@ -120,19 +121,30 @@ public final class RecoverCommand implements Callable<Integer> {
     private String command(RecoveryPlan plan) {
         List<String> words = new ArrayList<>(List.of("ns", "recover", "--confirm", plan.getHistoryId()));
         plan.getSilentVotersList().forEach(id -> words.addAll(List.of("--lost", id)));
-        // Common options may stand before or after the name of the command.
-        for (ParseResult given = spec.root().commandLine().getParseResult();
-                given != null;
-                given = given.subcommand()) {
-            for (String option : REPEATED_OPTIONS) {
-                if (given.hasMatchedOption(option)) {
-                    given.matchedOption(option)
-                            .originalStringValues()
-                            .forEach(value -> words.addAll(List.of(option, value)));
+        words.addAll(repeatedOptions(spec.root().commandLine().getParseResult()));
+        return words.stream().map(ShellText::quoted).collect(Collectors.joining(" "));
+    }
+
+    /** Common options may stand before or after the name of the command. */
+    static List<String> repeatedOptions(ParseResult root) {
+        List<String> words = new ArrayList<>();
+        for (ParseResult given = root; given != null; given = given.subcommand()) {
+            for (OptionSpec option : given.matchedOptionsSet()) {
+                String name = Stream.of(option.names())
+                        .filter(each -> each.startsWith("--"))
+                        .findFirst()
+                        .orElseThrow();
+                if (NOT_REPEATED.contains(name)) {
+                    continue;
+                }
+                if (option.arity().max() == 0) {
+                    words.add(name);
+                } else {
+                    option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
                 }
             }
         }
-        return words.stream().map(ShellText::quoted).collect(Collectors.joining(" "));
+        return words;
     }
 
     /**
