@@ -38,7 +38,7 @@ final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
 
     /** Returns {@code Unknown} and not a refusal, because the write may have taken effect despite the fault. */
     private static Outcome failed(Throwable fault) {
-        LOG.error("the controller failed on a forwarded request", fault);
+        LOG.error("the leader failed on a forwarded request", fault);
         return new Outcome.Unknown("the leader failed while handling the request");
     }
 }

@@ -40,7 +40,7 @@ final class PeerServer implements AutoCloseable {
         ExecutorService appends = ThreadPools.bounded("raft-appends", 1, Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
         ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
-        ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
+        ExecutorService liveness = ThreadPools.bounded("liveness", LIVENESS_THREADS, LIVENESS_QUEUED);
         pools = List.of(raft, appends, cli, forwards, liveness);
         accepted = new AcceptedConnections(frameBytesMax, tls);
         // The last argument makes bolt track its connections, or it would not close them when it stops.

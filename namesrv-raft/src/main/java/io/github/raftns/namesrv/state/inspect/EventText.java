@@ -113,7 +113,9 @@ public final class EventText {
     }
 
     private static String lostTopics(Event.Change change) {
-        return change.topics().count() == 0 ? "" : " It was the last member, so the name lost " + counted(change) + ".";
+        return change.topics().count() == 0
+                ? ""
+                : " It was the last replica, so the name lost " + counted(change) + ".";
     }
 
     /** Counts many topics without naming any, since a broker's first topics are just its system topics. */

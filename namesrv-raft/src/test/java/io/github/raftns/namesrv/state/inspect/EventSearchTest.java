@@ -60,7 +60,7 @@ class EventSearchTest {
                         "topic-deleted: Deleted topic Payments from a.",
                         "kv-put: Put key k in namespace ns.",
                         "kv-deleted: Deleted key k in namespace ns.",
-                        "broker-unregistered: The master of a at other:1 unregistered. It was the last member, so the"
+                        "broker-unregistered: The master of a at other:1 unregistered. It was the last replica, so the"
                                 + " name lost topic Orders.",
                         "wipe-ended: The wipe of a ended with the process that was wiped.");
     }
