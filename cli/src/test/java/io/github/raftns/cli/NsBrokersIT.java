@@ -7,6 +7,7 @@ import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
@@ -45,6 +46,17 @@ class NsBrokersIT {
                         .setPathProven(true)
                         .setNotes("silent, 2 probes"))
                 .build();
+    }
+
+    @Test
+    void twoBrokersOfOneNameGetAWarning() {
+        FakeNode leader = cluster.node(1);
+        leader.status = leader.status.toBuilder()
+                .addNameConflicts(Finding.newBuilder().setBroker("b1").setDetail("Two claim b1."))
+                .build();
+
+        assertThat(Ns.ask(cluster.all(), "brokers").err()).contains("warning: Two claim b1.");
+        assertThat(Ns.ask(cluster.all(), "brokers", "b1").err()).contains("warning: Two claim b1.");
     }
 
     @Test

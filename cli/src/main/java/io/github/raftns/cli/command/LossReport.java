@@ -4,7 +4,7 @@ import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.wire.Losses;
 import java.util.List;
 
-/** Reads the lost brokers and routes, and warns of them, for {@code ns status} and {@code ns brokers}. */
+/** Warns of lost brokers, lost routes and name conflicts, for {@code ns status} and {@code ns brokers}. */
 public final class LossReport {
     private static final int BROKERS_NAMED_MAX = 10;
 
@@ -39,6 +39,13 @@ public final class LossReport {
                 "topics have lost their route",
                 losses.getTopicsList(),
                 "to see why, run: ns explain TOPIC");
+    }
+
+    /** The survey must have been taken {@link Survey#takeWithGroups with groups}. */
+    public static void warnOfNameConflicts(NsContext ns, Survey survey) {
+        survey.leader().stream()
+                .flatMap(leader -> leader.status().getNameConflictsList().stream())
+                .forEach(conflict -> ns.note("warning: " + conflict.getDetail() + " " + conflict.getAdvice()));
     }
 
     private static void warn(NsContext ns, int count, String ofOne, String ofMany, List<String> named, String advice) {

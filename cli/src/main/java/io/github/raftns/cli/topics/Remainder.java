@@ -24,20 +24,24 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
     public enum Kind {
         UNREAD(
                 Effect.COUNTED,
-                "start the group's consumers if none runs behind a proxy, or leave it out with --exclude-group or --absent-for"),
+                "start the group's consumers, or leave it out with --exclude-group or --absent-for. If they run behind a"
+                        + " proxy, just wait"),
         RETRIES(
                 Effect.COUNTED,
                 "start the group's consumers, which read these again, or leave it out with --exclude-group"),
         POPS(Effect.COUNTED, "wait, since a pop counts until its invisible time is over, even if it was acknowledged"),
         NO_OFFSET(
                 Effect.COUNTED,
-                "the group has no offset in that topic here, or no group has; let one read it from its first message"),
+                "the group has no offset in that topic here, or no group reads it; start a consumer with"
+                        + " CONSUME_FROM_FIRST_OFFSET, or export them with mqadmin printMsg, and then ignore them"),
         DELAYED(
                 Effect.COUNTED,
                 "these have a delay level or wait for a retry, and come when their time is over; if the number"
                         + " stays after the longest delay, as it can on RocketMQ 4.9.3, ignore them"),
         TIMED(Effect.COUNTED, "these come when their time is over, which may be days"),
-        DEAD_LETTERS(Effect.COUNTED, "these stay until a group reads that topic; export them, and then ignore them"),
+        DEAD_LETTERS(
+                Effect.COUNTED,
+                "these stay until a group reads that topic; export them with mqadmin printMsg, and then ignore them"),
         TRANSACTIONS(Effect.COUNTED, "keep their producers running, until the broker's next check finds them finished"),
         BROADCASTING(
                 Effect.UNKNOWN,

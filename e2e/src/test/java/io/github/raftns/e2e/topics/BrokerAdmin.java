@@ -41,10 +41,11 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
 
     /** Makes the group a stopped reader of the topic. */
     void putOffset(String topic, String group, long offset) throws IOException {
-        ask(
-                15,
-                Map.of("topic", topic, "consumerGroup", group, "queueId", "0", "commitOffset", Long.toString(offset)),
-                "");
+        putOffset(topic, group, 0, offset);
+    }
+
+    void putOffset(String topic, String group, int queue, long offset) throws IOException {
+        ask(15, Map.of("topic", topic, "consumerGroup", group, "queueId", "" + queue, "commitOffset", "" + offset), "");
     }
 
     /** Stores messages in the topic's first queue. */

@@ -119,6 +119,9 @@ final class BrokersPageE2E {
         for (StockBroker broker : pair) {
             new BrokerAdmin(broker).putGroup("shipping", "");
         }
+        await("the slave to copy the topic")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() -> new BrokerAdmin(slave).topics().containsKey("orders"));
         slave.process().terminate(SpreadLab.TIMEOUT);
         StockApplication consumer = startReady(lab, client().consuming(ConsumeMode.PUSH, "orders", "shipping"));
         await().atMost(SpreadLab.TIMEOUT)
@@ -146,11 +149,11 @@ final class BrokersPageE2E {
                 .until(() ->
                         new BrokerAdmin(slave).offsets("orders", "shipping").size() == 4);
         awaitProgress(commands.remove(), "orders", "\\d+ +\\d+ +\\d+ .*");
-        run(0);
-        awaitSendsTo(producer, "orders", "broker-b");
         master.configure(Map.of("brokerId", "1", "brokerRole", "SLAVE"));
         master.process().restart();
         servers.awaitRegistered(master);
+        run(0);
+        awaitSendsTo(producer, "orders", "broker-b");
 
         List<Send> later =
                 Traffic.of(producer).begunBetween(lostMillis, Long.MAX_VALUE).acknowledged();

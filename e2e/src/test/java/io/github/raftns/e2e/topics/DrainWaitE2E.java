@@ -136,9 +136,12 @@ final class DrainWaitE2E {
 
         a.putTopic("shrunk", 4, 6, "");
         a.putTopic("%RETRY%billing", 1, 6, "");
+        for (int queue = 1; queue < 4; queue++) {
+            a.putOffset("orders", "billing", queue, 0); // a broker of RocketMQ 4 resets only a group with all offsets
+        }
         MqAdmin mqadmin = new MqAdmin(lab, release);
         await("the advice to take effect")
-                .atMost(SpreadLab.TIMEOUT)
+                .atMost(Duration.ofMinutes(2))
                 .pollInSameThread()
                 .untilAsserted(() -> {
                     mqadmin.run(("resetOffsetByTime -s 0 -g billing -t orders -n " + node.address()).split(" "));
@@ -210,7 +213,8 @@ final class DrainWaitE2E {
         awaitStatistic(second, "dispatchBehindBytes", "0");
 
         assertThat(servers.ns(4, "drain broker-a --quiet-time 0s --wait-max 10s"))
-                .contains("Two brokers claim the name broker-a", "cannot tell");
+                .contains("Two brokers have claimed the name broker-a", "cannot tell");
+        assertThat(servers.ns(0, "brokers")).contains("Two brokers have claimed the name broker-a");
     }
 
     /** A broker of RocketMQ 4 answers with an error during its first second. */

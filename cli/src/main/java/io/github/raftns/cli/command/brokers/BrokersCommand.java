@@ -59,7 +59,7 @@ public final class BrokersCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         name = argument.ifGiven().orElse(null);
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
+            Survey survey = Survey.takeWithGroups(nodes, ns.addresses());
             Answer<BrokerTable> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::brokers);
             List<HostPort> others = new ArrayList<>(survey.addresses());
             others.remove(answer.address());
@@ -72,6 +72,7 @@ public final class BrokersCommand implements Callable<Integer> {
             long now = nodes.wallMillis();
             ProvisionalNote.print(ns, survey);
             FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "leases are not shown");
+            LossReport.warnOfNameConflicts(ns, survey);
             if (name != null) {
                 printOne(brokers, lost, events(nodes, answer.address()), now);
                 return 0;

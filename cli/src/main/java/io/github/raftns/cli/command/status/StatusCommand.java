@@ -137,8 +137,7 @@ public final class StatusCommand implements Callable<Integer> {
             ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
         }
         leader.getAddressWarningsList().forEach(warning -> ns.note("warning: " + warning));
-        leader.getNameConflictsList()
-                .forEach(conflict -> ns.note("warning: " + conflict.getDetail() + " " + conflict.getAdvice()));
+        LossReport.warnOfNameConflicts(ns, survey);
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         LossReport.warnOfBrokers(ns, losses);

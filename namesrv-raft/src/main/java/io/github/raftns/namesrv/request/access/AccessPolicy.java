@@ -46,7 +46,7 @@ public record AccessPolicy(
                 .filter(key -> !Collections.disjoint(key.secrets(), PUBLISHED_SECRETS))
                 .map(key ->
                         key.name() + " has a secret from an example in the documentation, so anybody can use that key;"
-                                + " give it a random one, as from: openssl rand -hex 24")
+                                + " give it a random one, as from: openssl rand -hex 16")
                 .toList();
     }
 
