@@ -17,7 +17,10 @@ public enum BrokerState {
     WIPED,
     /** A broker name that has a write mask but no registered broker. */
     ABSENT,
-    /** A live slave whose master is fenced or gone, or any replica of a failover group without a master. {@link #of} cannot tell that from one broker. */
+    /**
+     * A live slave whose master is fenced or gone, or any replica of a failover group without a master. {@link #of}
+     * cannot tell that from one broker.
+     */
     NO_MASTER,
     /** A replica of a failover group that is not registered and sends no heartbeats. */
     DOWN,

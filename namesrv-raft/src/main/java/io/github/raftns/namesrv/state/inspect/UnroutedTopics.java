@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * {@link LostBrokers} would report that broker. An event names a few of them, and the others are counted by their
  * hashes. The two topics that are named after a broker do not count, because they always fail with it.
  *
- * <p>It reads the events of that time once. While every broker name has a live master, the constructor decodes no topic of the view.
+ * <p>It reads the events of that time once. While every broker name has a live master, the constructor decodes no
+ * topic of the view.
  */
 public final class UnroutedTopics {
     private final RouteView view;
