@@ -10,7 +10,6 @@ import io.github.raftns.agent.stock.BoundParts;
 import io.github.raftns.agent.stock.ClientLibrary;
 import io.github.raftns.agent.stock.Reflection;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
-import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -52,10 +51,10 @@ final class AgentHistoryIT {
                 .get(0);
     }
 
+    /** The loader stays open, because Netty's threads end 2 s later and still load classes then. */
     @AfterEach
-    void closeInstance() throws IOException {
+    void closeInstance() {
         call(call(instance, "getMQClientAPIImpl"), "shutdown");
-        loader.close();
         System.clearProperty(USES_SLF4J);
     }
 
