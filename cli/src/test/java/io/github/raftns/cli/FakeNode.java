@@ -3,7 +3,6 @@ package io.github.raftns.cli;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.github.raftns.rpc.codec.KvTableBody;
-import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
@@ -124,9 +123,6 @@ final class FakeNode implements RequestHandler, AutoCloseable {
 
     /** Unless it is null, this is the answer to all but a request for the status. */
     volatile Response error;
-
-    /** Whether its reply to an unknown key tells it from a stock NameServer. */
-    volatile boolean namesItself;
 
     volatile boolean silent;
     volatile boolean broken;
@@ -322,10 +318,6 @@ final class FakeNode implements RequestHandler, AutoCloseable {
 
     private Response get(GetKvRequest request) {
         KvValue value = kv.get(request.item());
-        if (value == null && namesItself) {
-            SortedMap<String, String> fields = new TreeMap<>(Map.of(ExtensionFields.NODE, status.getNodeId()));
-            return new Response(ResponseCode.QUERY_NOT_FOUND, "No config item", fields, EncodedBody.EMPTY);
-        }
         return value == null
                 ? Response.error(ResponseCode.QUERY_NOT_FOUND, "No config item")
                 : Response.ok(new TreeMap<>(Map.of("value", value.text())), EncodedBody.EMPTY);

@@ -94,8 +94,8 @@ final class SamplePoliciesE2E {
         for (String heading : List.of("Our own tools", "Cluster commands")) {
             assertThat(Page.SECURITY.indentedLines(heading))
                     .isNotEmpty()
-                    .allSatisfy(command ->
-                            succeeds(command.replace("bin/ns ", "").replace(" --address 10.0.0.11:9876", "")));
+                    .allSatisfy(
+                            command -> succeeds(command.replace("bin/ns ", "").replaceAll(" --address \\S+", "")));
         }
         String curl = Page.SECURITY.indentedLines("The HTTP port").remove();
         String password =
