@@ -36,7 +36,7 @@ public final class DrainWait {
     private final BrokerName name;
     private final Options options;
     private final Progress progress;
-    private final List<Remainder> ofEachCount = new ArrayList<>();
+    private final List<Remainder> fixedRemainders = new ArrayList<>();
     private final Optional<AbsentGroups> absentGroups;
     private final Map<Subscription, Boolean> elsewhere = new HashMap<>();
 
@@ -97,7 +97,7 @@ public final class DrainWait {
         this.progress = progress;
         this.untilQuiet = progress.countDown(options.quietTime());
         this.absentGroups = options.absentFor().map(AbsentGroups::new);
-        orderTopics.forEach(topic -> ofEachCount.add(new Remainder(Kind.ORDER_CONFIGURATION, 0, topic, "")));
+        orderTopics.forEach(topic -> fixedRemainders.add(new Remainder(Kind.ORDER_CONFIGURATION, 0, topic, "")));
     }
 
     /**
@@ -165,7 +165,7 @@ public final class DrainWait {
         }
         List<Remainder> all = new ArrayList<>(Backlog.of(facts, elsewhere));
         warnOfUnknownGroups(facts, all);
-        all.addAll(ofEachCount);
+        all.addAll(fixedRemainders);
         servers.nameConflict(name)
                 .ifPresent(text ->
                         all.add(new Remainder(Kind.NAME_CONFLICT, 0, "", "", text + " " + Kind.NAME_CONFLICT.advice)));
@@ -206,7 +206,7 @@ public final class DrainWait {
                         .subscriptions()
                         .forEach(each -> elsewhere.merge(each, isInOtherZone, Boolean::logicalAnd));
             } catch (TopicsFailure failed) {
-                ofEachCount.add(new Remainder(
+                fixedRemainders.add(new Remainder(
                         Kind.OTHER_GROUPS, 0, "", "", failed.getMessage() + "; " + Kind.OTHER_GROUPS.advice));
             }
         }

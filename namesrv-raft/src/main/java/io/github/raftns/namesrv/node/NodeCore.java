@@ -431,7 +431,7 @@ public final class NodeCore {
                 loopLag,
                 this::events,
                 proposals::refusedReportsOf,
-                proposals::rivals,
+                proposals::nameConflicts,
                 lostBrokers,
                 watches,
                 deletions,

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.metrics.ConflictResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.state.inspect.RivalBrokers;
+import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -73,10 +73,10 @@ final class ConflictLog {
      * Returns the pairs of brokers that have recently claimed one id. A pair is left out if both are now replicas of
      * the broker group, as a former master and its successor are.
      */
-    synchronized List<RivalBrokers> rivals(RouteView view) {
+    synchronized List<ConflictingBrokers> nameConflicts(RouteView view) {
         long now = clock.nanoTime();
         return remembered.entrySet().stream()
-                .filter(entry -> now - entry.getValue().lastNanos() <= RivalBrokers.CURRENT_FOR.toNanos())
+                .filter(entry -> now - entry.getValue().lastNanos() <= ConflictingBrokers.CURRENT_FOR.toNanos())
                 .map(entry -> entry.getKey().brokers())
                 .filter(pair -> pair.one().key().equals(pair.other().key()))
                 .filter(pair -> !Stream.of(pair.one(), pair.other())
@@ -134,13 +134,13 @@ final class ConflictLog {
     }
 
     /** The two brokers of a conflict, whichever of them holds the name at the moment. */
-    private record Parties(RivalBrokers brokers, ConflictResult result) {
+    private record Parties(ConflictingBrokers brokers, ConflictResult result) {
         static Parties of(NameConflict conflict, ConflictResult result) {
             boolean inOrder =
                     conflict.claimant().toString().compareTo(conflict.holder().toString()) <= 0;
             return inOrder
-                    ? new Parties(new RivalBrokers(conflict.claimant(), conflict.holder()), result)
-                    : new Parties(new RivalBrokers(conflict.holder(), conflict.claimant()), result);
+                    ? new Parties(new ConflictingBrokers(conflict.claimant(), conflict.holder()), result)
+                    : new Parties(new ConflictingBrokers(conflict.holder(), conflict.claimant()), result);
         }
     }
 

@@ -16,7 +16,7 @@ import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
-import io.github.raftns.namesrv.state.inspect.RivalBrokers;
+import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.Arrival;
@@ -285,9 +285,9 @@ public final class ProposalManager implements LeaderApi {
     }
 
     /** Returns the brokers that claim one name and id. Empty unless this node leads. */
-    public List<RivalBrokers> rivals() {
+    public List<ConflictingBrokers> nameConflicts() {
         return ports.leadership().current().isLeader()
-                ? conflicts.rivals(ports.views().view())
+                ? conflicts.nameConflicts(ports.views().view())
                 : List.of();
     }
 

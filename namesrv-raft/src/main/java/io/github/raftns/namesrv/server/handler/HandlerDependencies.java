@@ -17,9 +17,9 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
-import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
@@ -53,7 +53,7 @@ public record HandlerDependencies(
 
         Supplier<EventHistory> events,
         RefusedReports refusedReports,
-        Supplier<List<RivalBrokers>> rivals,
+        Supplier<List<ConflictingBrokers>> nameConflicts,
         LostBrokers lostBrokers,
         WatchManager watches,
         DeletionGrace deletions,

@@ -186,7 +186,7 @@ public final class HandlerWiring {
                 node.events(),
                 node.controllerAddress().map(HostPort::port).orElse(0),
                 node.failover()::groups,
-                node.rivals(),
+                node.nameConflicts(),
                 node.lostBrokers());
         return new NativeHandler(
                 node.administration().cluster(),
@@ -201,7 +201,7 @@ public final class HandlerWiring {
                 new InspectionHandler(
                         node.events(),
                         node.refusedReports(),
-                        node.rivals(),
+                        node.nameConflicts(),
                         node.failover()::groups,
                         skippedTopics,
                         node.leadership(),

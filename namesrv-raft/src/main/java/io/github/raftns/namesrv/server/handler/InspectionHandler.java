@@ -9,9 +9,9 @@ import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.state.inspect.ClientSearch;
+import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.EventSearch;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
-import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.inspect.TopicExplainer;
 import io.github.raftns.namesrv.state.inspect.TopicFacts;
 import io.github.raftns.namesrv.state.row.EventHistory;
@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 final class InspectionHandler {
     private final Supplier<EventHistory> events;
     private final RefusedReports refusedReports;
-    private final Supplier<List<RivalBrokers>> rivals;
+    private final Supplier<List<ConflictingBrokers>> nameConflicts;
     private final Supplier<List<FailoverStatus>> failoverGroups;
     private final SkippedTopics skippedTopics;
     private final LeadershipWatch leadership;
@@ -48,7 +48,7 @@ final class InspectionHandler {
     InspectionHandler(
             Supplier<EventHistory> events,
             RefusedReports refusedReports,
-            Supplier<List<RivalBrokers>> rivals,
+            Supplier<List<ConflictingBrokers>> nameConflicts,
             Supplier<List<FailoverStatus>> failoverGroups,
             SkippedTopics skippedTopics,
             LeadershipWatch leadership,
@@ -59,7 +59,7 @@ final class InspectionHandler {
         this.provisional = provisional;
         this.events = events;
         this.refusedReports = refusedReports;
-        this.rivals = rivals;
+        this.nameConflicts = nameConflicts;
         this.failoverGroups = failoverGroups;
         this.skippedTopics = skippedTopics;
         this.leadership = leadership;
@@ -82,7 +82,7 @@ final class InspectionHandler {
                     topic,
                     zone,
                     refusedReports,
-                    rivals.get(),
+                    nameConflicts.get(),
                     skippedTopics::of,
                     failoverGroups.get());
             return (copy.isPresent()

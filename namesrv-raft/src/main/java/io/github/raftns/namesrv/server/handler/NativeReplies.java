@@ -14,11 +14,11 @@ import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
-import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -58,7 +58,7 @@ final class NativeReplies {
     private final Supplier<EventHistory> events;
     private final int controllerPort;
     private final Supplier<List<FailoverStatus>> failoverGroups;
-    private final Supplier<List<RivalBrokers>> rivals;
+    private final Supplier<List<ConflictingBrokers>> nameConflicts;
     private final LostBrokers lostBrokers;
 
     /** @param controllerPort 0 if failover is off at this node */
@@ -73,7 +73,7 @@ final class NativeReplies {
             Supplier<EventHistory> events,
             int controllerPort,
             Supplier<List<FailoverStatus>> failoverGroups,
-            Supplier<List<RivalBrokers>> rivals,
+            Supplier<List<ConflictingBrokers>> nameConflicts,
             LostBrokers lostBrokers) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
@@ -85,7 +85,7 @@ final class NativeReplies {
         this.events = events;
         this.controllerPort = controllerPort;
         this.failoverGroups = failoverGroups;
-        this.rivals = rivals;
+        this.nameConflicts = nameConflicts;
         this.lostBrokers = lostBrokers;
     }
 
@@ -128,7 +128,7 @@ final class NativeReplies {
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
             status.addAllAddressWarnings(new OuterAddressReport(view).warnings());
-            rivals.get().forEach(pair -> status.addNameConflicts(pair.finding()));
+            nameConflicts.get().forEach(pair -> status.addNameConflicts(pair.finding()));
         }
         List<String> restricted = health.security().operatorWarnings();
         if (forOperator) {

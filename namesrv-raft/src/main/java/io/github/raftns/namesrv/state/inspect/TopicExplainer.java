@@ -76,10 +76,10 @@ public final class TopicExplainer {
     private TopicExplanation.Builder explain() {
 
         Set<String> routed = route.stream().map(RouteEntry::getBroker).collect(Collectors.toSet());
-        for (RivalBrokers rivals : facts.rivals) {
-            BrokerName name = rivals.one().name();
+        for (ConflictingBrokers pair : facts.nameConflicts) {
+            BrokerName name = pair.one().name();
             if (view.topic(name, topic) != null || facts.losses.containsKey(name)) {
-                findings.add(rivals.finding());
+                findings.add(pair.finding());
             }
         }
         for (BrokerName name : view.brokersOf(topic)) {

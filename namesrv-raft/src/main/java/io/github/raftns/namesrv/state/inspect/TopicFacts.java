@@ -32,7 +32,7 @@ public final class TopicFacts {
     final String zone;
 
     final List<BrokerIdentity> refused;
-    final List<RivalBrokers> rivals;
+    final List<ConflictingBrokers> nameConflicts;
     final Function<ReplicaRecord, List<SkippedTopic>> skippedTopics;
     final GroupReport failover;
     final MissingTopics missing;
@@ -55,14 +55,14 @@ public final class TopicFacts {
             TopicName topic,
             String zone,
             RefusedReports refusedReports,
-            List<RivalBrokers> rivals,
+            List<ConflictingBrokers> nameConflicts,
             Function<ReplicaRecord, List<SkippedTopic>> skippedTopics,
             List<FailoverStatus> failoverGroups) {
         this.view = view;
         this.topic = topic;
         this.zone = zone;
         this.refused = refusedReports.of(topic);
-        this.rivals = rivals;
+        this.nameConflicts = nameConflicts;
         this.skippedTopics = skippedTopics;
         this.failover = new GroupReport(failoverGroups, view);
         this.missing = new MissingTopics(view);

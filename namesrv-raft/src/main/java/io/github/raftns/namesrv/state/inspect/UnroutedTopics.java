@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
@@ -89,10 +90,11 @@ public final class UnroutedTopics {
     }
 
     private boolean getsSends(GroupView group, TopicName topic) {
-        if (group.topics().get(topic).mapping() != null) {
+        ReportedTopic stored = group.topics().get(topic);
+        if (stored.mapping() != null) {
             return true; // the producers of a static topic ignore permissions
         }
-        TopicConfig reported = group.topics().get(topic).config();
+        TopicConfig reported = stored.config();
         return OrderConfiguration.of(topic, view)
                 .map(order -> order.names(group.name().value()))
                 .orElse(!group.isMasked() && reported.permission().isWritable() && reported.writeQueues() > 0);

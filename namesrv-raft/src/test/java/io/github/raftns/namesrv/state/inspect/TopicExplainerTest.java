@@ -211,7 +211,8 @@ class TopicExplainerTest {
         cluster.unregister(A);
         cluster.register(A);
         cluster.register(A.at("other-0:10911"));
-        cluster.node.time.advance(RivalBrokers.CURRENT_FOR.plusSeconds(1)); // until then it may be a second broker
+        cluster.node.time.advance(
+                ConflictingBrokers.CURRENT_FOR.plusSeconds(1)); // until then it may be a second broker
         assertThat(only("Orders", "drained").getAdvice()).endsWith("ns undrain broker-a");
         assertThat(cluster.explain("Orders").getSummary())
                 .endsWith("Producers can send to none, and consumers can read from it.");

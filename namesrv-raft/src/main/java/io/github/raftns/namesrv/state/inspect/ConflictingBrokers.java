@@ -6,7 +6,7 @@ import io.github.raftns.rpc.wire.Finding;
 import java.time.Duration;
 
 /** Describes two brokers that claim the same name and id, for {@code ns status}, {@code ns explain} and drains. */
-public record RivalBrokers(BrokerIdentity one, BrokerIdentity other) {
+public record ConflictingBrokers(BrokerIdentity one, BrokerIdentity other) {
     /** A conflict is shown for two registration periods, as the leader refuses the first repeat of a lost id. */
     public static final Duration CURRENT_FOR = StockTiming.LONGEST_GAP.multipliedBy(2);
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RivalBrokersTest {
+class ConflictingBrokersTest {
     private static final Brokers ONE =
             Brokers.broker("a").at("127.255.255.255:1").with("orders");
     private static final Brokers OTHER =
@@ -38,7 +38,7 @@ class RivalBrokersTest {
 
     @Test
     void theReportEndsWhenNeitherBrokerTakesTheNameAgain() {
-        cluster.node.time.advance(RivalBrokers.CURRENT_FOR);
+        cluster.node.time.advance(ConflictingBrokers.CURRENT_FOR);
         assertThat(conflicts()).hasSize(1);
 
         cluster.node.time.advance(Duration.ofSeconds(1));
