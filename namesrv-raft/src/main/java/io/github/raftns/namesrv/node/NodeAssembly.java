@@ -125,7 +125,7 @@ final class NodeAssembly {
     final Optional<EventLoops> outerLoops;
 
     /** The outer port has its own worker, so that no registration waits for the listings of outer clients. */
-    private final Optional<WorkerPool> outerWorker;
+    final Optional<WorkerPool> outerWorker;
 
     /** The servers of the ports that {@link RemotingPort} has opened. */
     final Map<Port, RpcServer> servers = new ConcurrentHashMap<>();

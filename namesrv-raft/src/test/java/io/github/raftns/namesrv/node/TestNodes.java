@@ -56,6 +56,7 @@ public final class TestNodes {
     public static void holdWorkersAndWatches(NameServerNode node, CompletableFuture<Void> released) {
         NodeAssembly parts = node.runtime().orElseThrow().parts();
         parts.watchTime.after(Duration.ZERO, released::join);
+        parts.outerWorker.ifPresent(worker -> worker.execute(released::join));
         for (int i = 0; i < Math.max(2, Runtime.getRuntime().availableProcessors()); i++) {
             parts.workers.execute(released::join);
         }
