@@ -53,6 +53,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class AgentClientsE2E {
     private static final int PER_SECOND = 40;
 
+    /** Three topics get this many sends in a second. */
+    private static final int PROMPT_SENDS = 3 * PER_SECOND;
+
     private static Lab serversLab;
     private static TwoBrokers servers;
     private static StockBroker busy;
@@ -104,6 +107,7 @@ final class AgentClientsE2E {
                         .sending(SendMode.ORDERED, ordered, PER_SECOND)
                         .consuming(ConsumeMode.PUSH, ordered, ordered));
         awaitSendsTo(application, halfBusy, "broker-a");
+        awaitPromptSends(application);
         long warm = System.currentTimeMillis();
 
         servers.addBrokerAndAwaitSends(application, growing);
@@ -141,6 +145,19 @@ final class AgentClientsE2E {
         String failed = "";
         awaitSendsTo(application, included, "broker-a", "broker-b", failed);
         awaitSendsTo(application, excluded, "broker-a");
+    }
+
+    /**
+     * Waits until the application keeps up with its sends. On busy cores a new JVM falls seconds behind, and the client
+     * closes its connection at each timeout, which fails other sends too.
+     */
+    private static void awaitPromptSends(StockApplication application) {
+        awaitState(application, "sends that are not slow", () -> {
+            List<Send> sends = application.sends();
+            return sends.subList(Math.max(0, sends.size() - PROMPT_SENDS), sends.size()).stream()
+                    .noneMatch(send -> send.isSlow() || send.timedOut());
+        });
+        awaitEarlierSends(application);
     }
 
     /** Waits for the sends that later ones have overtaken. Their ids end in a number that counts from 1. */
