@@ -11,9 +11,7 @@ import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,7 +21,6 @@ final class ProxyBrokers {
     private final ProxyEvent event;
     private final List<String> topics;
     private final List<StockBroker> brokers;
-    private final Map<String, Long> createdMillis = new HashMap<>();
     private final Optional<ControlledGroup> replicas;
     private final List<RestartableProcess> paused = new ArrayList<>();
 
@@ -84,18 +81,12 @@ final class ProxyBrokers {
             case DRAIN -> clusters.forEach(cluster -> cluster.changeDrain(AFFECTED, true));
             case NEW_TOPIC -> {
                 for (String topic : topics) {
-                    createdMillis.put(topic, System.currentTimeMillis());
                     brokers.get(0).createTopic(topic, EventBrokers.QUEUES, "");
                 }
             }
         }
         paused.forEach(RestartableProcess::pause);
         return millis;
-    }
-
-    /** Returns when the event asked for this topic, if it has created it. */
-    Optional<Long> createdMillis(String topic) {
-        return Optional.ofNullable(createdMillis.get(topic));
     }
 
     /** Resumes what the event has paused. */

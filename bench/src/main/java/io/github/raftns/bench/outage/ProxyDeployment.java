@@ -88,19 +88,11 @@ final class ProxyDeployment {
         Observation whole = new Observation(eventMillis, limit.plusMillis(recovery.eventMillis() - eventMillis));
         Map<Side, Figures> figures = new EnumMap<>(Side.class);
         applications.forEach((side, application) -> {
-            Figures own = forSide(side, whole)
-                    .figures(List.of(untilRecovered(application, forSide(side, recovery))), application.sends())
+            Figures own = whole.figures(List.of(untilRecovered(application, recovery)), application.sends())
                     .with(Figure.UNCONSUMED, (double) unconsumed(application, eventMillis, endMillis));
             figures.put(side, event.hasHealthyBroker() ? withReadsOfHealthyBroker(own, application, whole) : own);
         });
         return figures;
-    }
-
-    /** New topics are created in turn, so each side counts from the request for its own. */
-    private Observation forSide(Side side, Observation common) {
-        return brokers.createdMillis(topics(side).get(0))
-                .map(millis -> new Observation(millis, common.limit()))
-                .orElse(common);
     }
 
     private static Figures withReadsOfHealthyBroker(
@@ -145,7 +137,9 @@ final class ProxyDeployment {
                     return sides.stream().allMatch(this::isInUse);
                 });
         DueTime.after(Timeline.LEAD_IN);
-        ProxyCacheCycle.awaitTimeForEvent(this::routeAges);
+        if (sidesWithDefaults().findAny().isPresent()) {
+            ProxyCacheCycle.awaitTimeForEvent(this::routeAges);
+        }
         if (event == ProxyEvent.HOST_HANGS) {
             proxies.forEach((side, proxy) ->
                     Deployment.requireAllOnFirstServer(servers.get(side), firstServer(side), List.of(proxy.process())));

@@ -9,19 +9,13 @@ import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.lab.comparison.NameServers;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/**
- * Measures one event with gRPC clients behind RocketMQ's proxy. All sides share their brokers, and so one fault. Only under
- * failover do stock and raftns take turns, since a broker has one controller.
- */
+/** Measures one event with gRPC clients behind RocketMQ's proxy. */
 public record ProxyOutage(ProxyEvent event) implements Scenario {
     /** As a pattern, this selects all these benchmarks and no others. */
     public static final String PART = "proxy";
@@ -49,18 +43,28 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
 
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
-        Collection<List<Side>> turns = SIDES.stream()
-                .filter(side -> setup.withStock() || !side.hasStockServers())
-                .collect(Collectors.groupingBy(
-                        side -> elects() && !side.hasStockServers(), TreeMap::new, Collectors.toList()))
-                .values();
         Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
-        for (List<Side> sides : turns) {
+        for (List<Side> sides : turns(setup.withStock())) {
             try (Resources resources = new Resources()) {
                 kinds.putAll(measure(SideServers.start(sides, name(), elects(), setup.launcher(), resources), setup));
             }
         }
         return Rounds.ofOutage(List.of(kinds));
+    }
+
+    /**
+     * Returns the sides that run together. A hang takes long, so all sides share it. In the other events each side runs
+     * alone, because the work that they cause in five proxies at once can keep two slow cores so busy that the brokers
+     * refuse sends. Under failover, a broker also has only one controller.
+     */
+    private List<List<Side>> turns(boolean withStock) {
+        List<Side> sides = SIDES.stream()
+                .filter(side -> withStock || !side.hasStockServers())
+                .toList();
+        return switch (event) {
+            case ONLY_BROKER_PAUSES, BROKER_HANGS, HOST_HANGS -> List.of(sides);
+            case MASTER_KILLED, DRAIN, NEW_TOPIC -> sides.stream().map(List::of).toList();
+        };
     }
 
     private boolean elects() {
