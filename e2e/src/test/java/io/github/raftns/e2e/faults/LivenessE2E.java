@@ -96,9 +96,14 @@ final class LivenessE2E {
     private long registrations; // how often the undialable broker had registered with that node when that round ended
     private int topics;
 
+    /** Waits for the log entries that the brokers' starts cause, so that any test can run first. */
     @BeforeAll
+    @Timeout(1_200)
     void start() throws Exception {
         lab = LivenessLab.open();
+        // A slave first copies its master's topics a minute after its start, and registers them at its next period.
+        lab.broker(Role.SLAVE).awaitLogged(Pattern.compile("Update slave topic config from master"), 1, QUIET_TIMEOUT);
+        awaitQuiet();
     }
 
     /** Clears the events, so that a round that failed early does not fail the next one too. */
@@ -119,9 +124,6 @@ final class LivenessE2E {
     @Timeout(1_200)
     void steadyHeartbeatsOfEveryFormOfRegistrationWriteNothing() throws Exception {
         Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
-        // A slave first copies its master's topics a minute after its start, and registers them at its next period.
-        lab.broker(Role.SLAVE).awaitLogged(Pattern.compile("Update slave topic config from master"), 1, QUIET_TIMEOUT);
-        awaitQuiet();
         List<Long> before = lab.cluster().appliedIndexes();
         long linesBefore = linesOfProbes();
         long askedBefore = lab.broker(Role.UNDIALABLE).linesLogged(ASKED);
