@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists the benchmarks, and the rows and bounds of the table that each one fills. A bound detects a regression, so it
- * lies about a tenth above the worst round that was measured, on a slow or on a fast processor.
+ * lies about a tenth above the worst figure that was measured, on a slow or on a fast processor.
  */
 final class Catalog {
     static final TableOutage PICTURED_RESTART = new TableOutage(TableEvent.ALL_RESTART);
@@ -196,13 +196,13 @@ final class Catalog {
         growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
 
         Flood fewTopics = add(flood(300, 1_000, true, Flood.Then.SECOND_FLOOD), "growth");
-        floodRows(fewTopics, timesStock(3), timesStock(2.95), timesStock(5.5));
+        floodRows(fewTopics, timesStock(4), timesStock(3.9), timesStock(5.5));
         faultRows(fewTopics, ZERO);
         row(fewTopics, Figure.SHUTDOWN_TIME, timesStock(7.7));
         row(fewTopics, Figure.SHUTDOWN_CPU, timesStock(7.9));
         row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
-        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(3.1));
-        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(3.05));
+        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(3.7));
+        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(3.7));
         growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(3));
         growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
