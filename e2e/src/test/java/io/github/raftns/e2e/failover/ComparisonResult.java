@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides from the outcomes of a schedule whether raftns was worse than stock's controller, or broke a rule of its own.
@@ -45,8 +46,9 @@ record ComparisonResult(
         List<Excess> excesses = new ArrayList<>();
         raftns.losses().forEach((cause, lost) -> {
             int underStock = mostUnderStock(run -> run.losses().getOrDefault(cause, 0));
-            boolean byTiming = underStock > 0 && !cause.sentBefore();
-            if (lost > underStock + (byTiming ? FailoverAllowance.sizeOf(Kind.LOST, schedule, cause.step()) : 0)) {
+            int allowed =
+                    cause.sentBefore() ? 0 : FailoverAllowance.sizeOf(Kind.LOST, schedule, stockRuns(), cause.step());
+            if (lost > underStock + allowed) {
                 excesses.add(new Excess(cause.step(), "lost messages that were " + cause, lost, underStock));
             }
         });
@@ -55,7 +57,7 @@ record ComparisonResult(
         }
         int failed = failedInAllSteps(raftns);
         int underStock = mostUnderStock(this::failedInAllSteps);
-        if (failed > underStock + FailoverAllowance.failedSendsInAll(schedule)) {
+        if (failed > underStock + FailoverAllowance.failedSendsInAll(schedule, stockRuns())) {
             excesses.add(new Excess(schedule.steps().size(), "failed in all steps", failed, underStock));
         }
         return excesses;
@@ -72,7 +74,7 @@ record ComparisonResult(
         for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.LOST))) {
             int count = raftns.count(kind, step);
             int underStock = mostUnderStock(run -> run.count(kind, step));
-            if (count > underStock + FailoverAllowance.sizeOf(kind, schedule, step)) {
+            if (count > underStock + FailoverAllowance.sizeOf(kind, schedule, stockRuns(), step)) {
                 excesses.add(
                         new Excess(step, kind.name().toLowerCase(Locale.ROOT) + " in step " + step, count, underStock));
             }
@@ -81,7 +83,11 @@ record ComparisonResult(
     }
 
     private int mostUnderStock(ToIntFunction<ScheduleOutcome> count) {
-        return replays.stream().mapToInt(count).reduce(count.applyAsInt(stock), Math::max);
+        return stockRuns().stream().mapToInt(count).max().orElseThrow();
+    }
+
+    private List<ScheduleOutcome> stockRuns() {
+        return Stream.concat(Stream.of(stock), replays.stream()).toList();
     }
 
     /** Returns the first wait in which raftns got no master, among those in which stock's result was the given one. */

@@ -79,6 +79,26 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void aWipedReplicaMayCostMoreSendsOnlyIfStockHasLostMessagesByIt() {
+        Step wiped = Step.Fault.SLAVE_WIPED;
+
+        assertThat(status(wiped, losing(1, true), counting(Kind.FAILED, 200))).isEqualTo(Status.PASSED);
+        assertThat(status(wiped, losing(1, true), counting(Kind.FAILED, 201))).isEqualTo(Status.FAILED);
+        assertThat(status(wiped, HEALTHY, counting(Kind.FAILED, 101))).isEqualTo(Status.FAILED);
+        assertThat(status(Step.Fault.MASTER_KILLED, losing(1, true), counting(Kind.FAILED, 101)))
+                .isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void aRouteThatOutlastsARestartOfTheServersMayLoseTheSendsOfOneSecond() {
+        Step late = Step.Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE;
+
+        assertThat(status(late, HEALTHY, losing(1, false, 10))).isEqualTo(Status.PASSED);
+        assertThat(status(late, HEALTHY, losing(1, false, 11))).isEqualTo(Status.FAILED);
+        assertThat(status(late, HEALTHY, losing(1, true, 1))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
     void thePhaseOfABrokerExcusesFailedSendsOnlyOnceInARun() {
         Step restart = new Step.Restart(List.of(Step.Part.SERVERS, Step.Part.MASTER), false);
         List<Step> steps = List.of(Step.Fault.MASTER_KILLED, Step.Fault.MASTER_KILLED, restart);

@@ -1,7 +1,9 @@
 package io.github.raftns.e2e.failover;
 
+import io.github.raftns.e2e.failover.ScheduleOutcome.Cause;
 import io.github.raftns.lab.comparison.Counts.Kind;
-import java.util.function.BiPredicate;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,46 +16,85 @@ enum FailoverAllowance {
      * A deposed master acknowledges until it next asks for its role, which is every 5 s under either controller. So where
      * stock too has lost messages that were sent in this step, the phase of that timer decides how many.
      */
-    PHASE_OF_A_LOSS(Kind.LOST, 5 * FailoverSide.SENDS_PER_SECOND, (schedule, step) -> true),
+    PHASE_OF_A_LOSS(Kind.LOST, 5 * FailoverSide.SENDS_PER_SECOND, Situation::stockLostSendsOfThisStep),
+
+    /**
+     * A restarted stock server has no route to a master that it cannot hear, so the sends fail before it replaces that
+     * master. The nodes keep the route until the successor registers, and the producer uses it until its next lookup.
+     */
+    ROUTE_KEPT_OVER_A_RESTART(
+            Kind.LOST,
+            FailoverSide.SENDS_PER_SECOND,
+            situation -> situation.step() == Step.Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE),
 
     /** A broker asks for its role every 5 s and registers every 10 s, and the two sides have different phases. */
-    PHASE_OF_A_BROKER(Kind.FAILED, 10 * FailoverSide.SENDS_PER_SECOND, (schedule, step) -> true),
+    PHASE_OF_A_BROKER(Kind.FAILED, 10 * FailoverSide.SENDS_PER_SECOND, situation -> true),
 
     /** Brokers that start on either side make a few sends slow on both. */
-    BUSY_MACHINE(Kind.SLOW, 5, (schedule, step) -> true),
+    BUSY_MACHINE(Kind.SLOW, 5, situation -> true),
 
     /** Where no probe shows that a master has died, raftns waits for two heartbeats, so that it deposes no live one. */
     TWO_HEARTBEATS(
             Kind.FAILED,
             15 * FailoverSide.SENDS_PER_SECOND,
-            (schedule, step) -> schedule.settings().contains(Setting.FIREWALL)
-                    || schedule.settings().contains(Setting.PROXY)),
+            situation -> situation.has(Setting.FIREWALL) || situation.has(Setting.PROXY)),
 
     /** An election needs a commit, and so does each registration, which stock keeps in memory. */
     SLOW_COMMITS(
-            Kind.FAILED, 15 * FailoverSide.SENDS_PER_SECOND, (schedule, step) -> step instanceof Step.WithSlowSyncs),
+            Kind.FAILED,
+            15 * FailoverSide.SENDS_PER_SECOND,
+            situation -> situation.step() instanceof Step.WithSlowSyncs),
+
+    /**
+     * Stock may elect a wiped replica that returns first, and then loses the group's messages. The nodes wait until the
+     * test has started the others.
+     */
+    WIPED_REPLICA(Kind.FAILED, 20 * FailoverSide.SENDS_PER_SECOND, Situation::stockElectedAWipedReplica),
 
     /** After their start, nodes wait for a replica that may have more messages. */
     RESTART_OF_THE_SERVERS(
             Kind.FAILED,
             25 * FailoverSide.SENDS_PER_SECOND,
-            (schedule, step) ->
-                    step instanceof Step.Restart restart && restart.order().contains(Step.Part.SERVERS));
+            situation -> situation.step() instanceof Step.Restart restart
+                    && restart.order().contains(Step.Part.SERVERS));
+
+    /** Names one step of a schedule, counted from 1, and holds the runs under stock's controller. */
+    private record Situation(Schedule schedule, int number, List<ScheduleOutcome> stock) {
+        Step step() {
+            return schedule.steps().get(number - 1);
+        }
+
+        boolean has(Setting setting) {
+            return schedule.settings().contains(setting);
+        }
+
+        boolean stockElectedAWipedReplica() {
+            return schedule.wipesAReplica(number) && stockLost(new Cause(number, true));
+        }
+
+        boolean stockLostSendsOfThisStep() {
+            return stockLost(new Cause(number, false));
+        }
+
+        private boolean stockLost(Cause cause) {
+            return stock.stream().anyMatch(run -> run.losses().containsKey(cause));
+        }
+    }
 
     private final Kind kind;
     private final int size;
-    private final BiPredicate<Schedule, Step> applies;
+    private final Predicate<Situation> applies;
 
-    FailoverAllowance(Kind kind, int size, BiPredicate<Schedule, Step> applies) {
+    FailoverAllowance(Kind kind, int size, Predicate<Situation> applies) {
         this.kind = kind;
         this.size = size;
         this.applies = applies;
     }
 
     /** Returns how many more sends may fail under raftns in all steps together. A broker's phase counts only once. */
-    static int failedSendsInAll(Schedule schedule) {
+    static int failedSendsInAll(Schedule schedule, List<ScheduleOutcome> stock) {
         int[] sizes = IntStream.rangeClosed(1, schedule.steps().size())
-                .map(step -> sizeOf(Kind.FAILED, schedule, step))
+                .map(step -> sizeOf(Kind.FAILED, schedule, stock, step))
                 .toArray();
         int phase = PHASE_OF_A_BROKER.size;
         return IntStream.of(sizes).filter(size -> size > phase).sum()
@@ -61,11 +102,10 @@ enum FailoverAllowance {
     }
 
     /** Returns by how much raftns may exceed stock in this step, which counts from 1. The start allows nothing. */
-    static int sizeOf(Kind kind, Schedule schedule, int step) {
+    static int sizeOf(Kind kind, Schedule schedule, List<ScheduleOutcome> stock, int step) {
         return Stream.of(values())
-                .filter(known -> step > 0
-                        && known.kind == kind
-                        && known.applies.test(schedule, schedule.steps().get(step - 1)))
+                .filter(known ->
+                        step > 0 && known.kind == kind && known.applies.test(new Situation(schedule, step, stock)))
                 .mapToInt(known -> known.size)
                 .max()
                 .orElse(0);
