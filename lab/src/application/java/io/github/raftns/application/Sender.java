@@ -39,6 +39,7 @@ final class Sender {
                 ? committingProducer(group)
                 : new DefaultMQProducer(group, Settings.signer());
         Settings.apply(producer);
+        producer.setSendMsgTimeout(Integer.getInteger("lab.sendMillis", producer.getSendMsgTimeout()));
         Settings.applyRemediesIfAsked(producer);
         if (Settings.unitName != null) { // one of many in this process
             Settings.slowBatchTimers(producer);

@@ -113,21 +113,26 @@ final class SickBrokerIT {
         assertStartedOnce(application);
     }
 
-    /** Keyed sends are neither moved nor retried, so they show how a wait ends. By itself the client lets them time out. */
+    /**
+     * Keyed sends are neither moved nor retried, so they show how a wait ends. By itself the client lets them time out.
+     * Their timeout is long, so that they still wait when the agent of a busy machine sees the close.
+     */
     @Test
     void aSendThatWaitsOnAClosedConnectionFailsBeforeItsTimeout() throws Exception {
-        StockApplication application = startProducer("poll=5s", SendMode.ORDERED, TOPIC);
+        StockApplication application = startProducer("poll=5s", SendMode.ORDERED, TOPIC, "-Dlab.sendMillis=60000");
         awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
         toBrokerA.silencePresentConnections();
         application.awaitMoreSends(12);
-        long closed = System.currentTimeMillis();
+        long waiting = System.currentTimeMillis();
+        // A send that meets the close before it waits fails in the same way without the agent.
+        application.awaitMoreSends(12);
         toBrokerA.endPresentConnections();
 
         awaitState(
                 application,
                 "the end of a waiting send",
                 () -> application.sends().stream()
-                        .anyMatch(send -> send.startMillis() < closed - 100
+                        .anyMatch(send -> send.startMillis() < waiting
                                 && send.failure().contains("RemotingSendRequestException")));
         assertStartedOnce(application);
     }
@@ -141,10 +146,15 @@ final class SickBrokerIT {
         }
     }
 
-    private StockApplication startProducer(String options, SendMode mode, String topic) throws InterruptedException {
+    private StockApplication startProducer(String options, SendMode mode, String topic, String... flags)
+            throws InterruptedException {
         return startReady(
                 lab,
-                servers.application("4.7.1").withAgent(options).readingMBean().sending(mode, topic, 20));
+                servers.application("4.7.1")
+                        .withAgent(options)
+                        .withFlags(flags)
+                        .readingMBean()
+                        .sending(mode, topic, 20));
     }
 
     private static StockBroker start(String name, String registeredHost, RaftnsCluster cluster)

@@ -148,11 +148,14 @@ public final class StockApplication {
                 .toList();
     }
 
-    /** Waits until so many more sends are acknowledged. */
+    /** Waits until so many sends that begin from now on are acknowledged. Earlier ones may end in a burst at any time. */
     public void awaitMoreSends(int count) {
-        long wanted = acknowledgedCount() + count;
+        long since = System.currentTimeMillis();
         await().atMost(READY_TIMEOUT).untilAsserted(() -> {
-            if (acknowledgedCount() < wanted) {
+            long acknowledged = sends.stream()
+                    .filter(send -> !send.failed() && send.startMillis() >= since)
+                    .count();
+            if (acknowledged < count) {
                 throw new AssertionError("fewer than " + count + " more sends were acknowledged to " + child);
             }
         });
