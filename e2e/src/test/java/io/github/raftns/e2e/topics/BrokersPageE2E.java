@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Page;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.comparison.Counts;
 import io.github.raftns.lab.comparison.Traffic;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -68,11 +70,12 @@ final class BrokersPageE2E {
 
     record SetUp(StockRelease release, boolean failover, boolean outer) {}
 
-    static Stream<SetUp> setUps() {
-        return Stream.of(
-                new SetUp(RocketmqVersion.V4_9_7, false, true),
-                FIXED_ROLES,
-                new SetUp(OtherRelease.V5_5_1, true, true));
+    static Stream<Arguments> setUps() {
+        return Rounds.first(
+                1,
+                Arguments.of(new SetUp(OtherRelease.V5_5_1, true, true)),
+                Arguments.of(FIXED_ROLES),
+                Arguments.of(new SetUp(RocketmqVersion.V4_9_7, false, true)));
     }
 
     @AfterEach
