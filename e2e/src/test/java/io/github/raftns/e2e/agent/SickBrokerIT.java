@@ -126,13 +126,15 @@ final class SickBrokerIT {
         long waiting = System.currentTimeMillis();
         // A send that meets the close before it waits fails in the same way without the agent.
         application.awaitMoreSends(12);
+        long closed = System.currentTimeMillis();
         toBrokerA.endPresentConnections();
 
         awaitState(
                 application,
-                "the end of a waiting send",
+                "the end of a waiting send soon after the close",
                 () -> application.sends().stream()
                         .anyMatch(send -> send.startMillis() < waiting
+                                && send.endMillis() < closed + 15_000
                                 && send.failure().contains("RemotingSendRequestException")));
         assertStartedOnce(application);
     }

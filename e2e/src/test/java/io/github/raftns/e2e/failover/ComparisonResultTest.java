@@ -99,6 +99,15 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void aRouteThatOutlastsARestartMayLoseNothingIfTheMasterWaitsForItsSlave() {
+        Schedule late =
+                new Schedule(OtherRelease.V5_3_3, 1, Set.of(), List.of(Step.Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE));
+
+        assertThat(new ComparisonResult(late, HEALTHY, losing(1, false, 1), List.of()).status())
+                .isEqualTo(Status.FAILED);
+    }
+
+    @Test
     void thePhaseOfABrokerExcusesFailedSendsOnlyOnceInARun() {
         Step restart = new Step.Restart(List.of(Step.Part.SERVERS, Step.Part.MASTER), false);
         List<Step> steps = List.of(Step.Fault.MASTER_KILLED, Step.Fault.MASTER_KILLED, restart);

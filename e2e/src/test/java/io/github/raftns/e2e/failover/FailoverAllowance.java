@@ -2,6 +2,7 @@ package io.github.raftns.e2e.failover;
 
 import io.github.raftns.e2e.failover.ScheduleOutcome.Cause;
 import io.github.raftns.lab.comparison.Counts.Kind;
+import io.github.raftns.lab.rocketmq.OtherRelease;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -21,11 +22,13 @@ enum FailoverAllowance {
     /**
      * A restarted stock server has no route to a master that it cannot hear, so the sends fail before it replaces that
      * master. The nodes keep the route until the successor registers, and the producer uses it until its next lookup.
+     * A master of 5.3.3 acknowledges nothing without its slave, so it may lose nothing.
      */
     ROUTE_KEPT_OVER_A_RESTART(
             Kind.LOST,
             FailoverSide.SENDS_PER_SECOND,
-            situation -> situation.step() == Step.Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE),
+            situation -> situation.step() == Step.Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE
+                    && situation.schedule().release() != OtherRelease.V5_3_3),
 
     /** A broker asks for its role every 5 s and registers every 10 s, and the two sides have different phases. */
     PHASE_OF_A_BROKER(Kind.FAILED, 10 * FailoverSide.SENDS_PER_SECOND, situation -> true),
