@@ -4,19 +4,7 @@ package io.github.raftns.rpc.message;
  * Represents a decoded request. The interface is sealed, so a {@link RequestVisitor} that misses a kind does not
  * compile.
  *
- * <p>To add a request:
- *
- * <ol>
- *   <li>Add its code to {@link RequestCode}.
- *   <li>Write a record that implements this interface and add it to the {@code permits} list. A write that may join a
- *       session implements {@link WriteRequest} instead, and goes into its list.
- *   <li>Add a method for it to {@link RequestVisitor}.
- *   <li>Add a case to the switch in {@code rpc.codec.RequestDecoder}.
- *   <li>Handle it in {@code namesrv.server.handler.RequestRouter}; the compiler names every other visitor.
- * </ol>
- *
- * <p>A native request with a protobuf body needs no record and no visitor method: the decoder's case makes it a
- * {@link NativeRequest}, which the router dispatches by its code.
+ * <p>CONTRIBUTING.md lists the steps of adding a request.
  */
 public sealed interface Request
         permits RegisterBrokerRequest,

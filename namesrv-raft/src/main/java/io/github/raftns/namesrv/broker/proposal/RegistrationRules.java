@@ -32,10 +32,10 @@ import java.util.Optional;
  * has waited for longer than its broker does          Shed
  * updates a registration that no longer exists        Reply: refused, STALE_EPOCH
  * is an update that is older than the stored one      Reply: unchanged
- * is a difference from another state, and not stored  Reply: refused, BASE_MOVED
+ * is a difference whose Base is outdated              Reply: refused, BASE_MOVED
  * loses its IdClaim                                   RefuseClaim
- * is a repeat that would undo a recent change of id   RefuseRepeat
- * is the first repeat of id 0 since another has it    RefuseRepeat, unless that broker is fenced
+ * repeats an id, and would undo a recent change       RefuseRepeat
+ * repeats id 0 for the first time after losing it     RefuseRepeat, unless that broker is fenced
  * may come from a new process                         AskAboutFormerProcess
  * is a difference from a new process                  Reply: refused, BODY_REQUIRED
  * has used up its retries, and is no whole table      Shed
@@ -46,6 +46,9 @@ import java.util.Optional;
  *
  * <p>An entry names the state that it was computed from as its {@link Base}, so a concurrent deletion or expiry is
  * either seen or causes a refusal. The state machine checks a table without a base topic by topic.
+ * A difference with an outdated base is not refused if the broker's epoch is the same and nothing differs any more.
+ *
+ * <p>A registration <em>repeats</em> an id if its broker last used that brokerId on the same connection.
  *
  * <p>A table that reached its node before the broker's epoch began may be a former process's: if broker-a restarts
  * while its last table waits on a follower, that table must not overwrite the new one. A stock table that would begin

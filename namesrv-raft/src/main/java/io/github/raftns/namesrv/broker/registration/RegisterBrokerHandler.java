@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
  *      no difference ---------------> success, and the fingerprint is kept              RENEWAL_PARSED
- *      only the data version grew --> success, if that keeps happening                  RENEWAL_PARSED
- *      third table to omit topics --> success, after they are deleted                   RENEWAL_PARSED
+ *      only the data version grew --> success, from the second time in a row            RENEWAL_PARSED
+ *      a topic is missing 3 times --> success, after it is deleted                      RENEWAL_PARSED
  * 3. RegistrationSubmitter, then WriteSubmitter, then the leader
  *      applied on this node --------> success                                           CHANGED
  *      refused, or timed out -------> see OutcomeReply                                  REFUSED, FAILED

@@ -60,22 +60,7 @@ import org.slf4j.LoggerFactory;
  * the {@link OuterPortRules} refuse it. {@code rpc.server} calls it on the connection's event loop. Connection events
  * are passed on to the {@link ConnectionTracker}.
  *
- * <p>To add a request code:
- *
- * <ol>
- *   <li>In the {@code rpc} module, add the code to {@link RequestCode}, a request record with a method in {@link
- *       RequestVisitor}, and a case in {@code RequestDecoder}.
- *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
- *       write through {@link AdminWrites}.
- *   <li>Give the code its roles in {@link Privilege#of}. If applications send it, list it in {@link OuterPortRules}.
- *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
- *   <li>If its duration is not to be counted as {@code other}, give it a case in {@link RequestDurations}.
- * </ol>
- *
- * <p>A native request (one with a protobuf body, which only the raftns client sends) needs no record of its own. Add
- * its code to the native codes in {@code RequestDecoder}, so that it arrives as a {@link NativeRequest}, and give it a
- * case in {@link NativeHandler}. A native read also goes into the codes that {@link Dispatch} wraps in
- * {@link FreshReads#whenFresh}.
+ * <p>CONTRIBUTING.md lists the steps of adding a request.
  */
 public final class RequestRouter implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);

@@ -11,7 +11,8 @@ import java.util.Objects;
  * store that a snapshot has replaced needs a new instance.
  *
  * <p>The table lists what each command does. A "name" is a broker name; any change of its rows sets its revision to the
- * entry's index. An entry with an origin also adds its events to the history, as {@code EventRules} says.
+ * entry's index. An entry with an {@code Origin} also records its events, as {@code EventRules} says. A name
+ * "follows its master" if topics that the master omits may be removed.
  *
  * <pre>
  * command            state found                                  effect
@@ -43,7 +44,7 @@ import java.util.Objects;
  * strict names       all replicas are of other clusters, or       refused NAME_TAKEN
  *                    another address has the id with an equal
  *                    state version, unless a replica claims id 0
- * UnregisterBroker   recorded                                     its slot's record is written; it is never refused
+ * UnregisterBroker   the command asks to be recorded              an UnregisterRecord is written; it is never refused
  *                    name has no replica at the address           refused UNKNOWN_BROKER
  *                    replica has another epoch, and a later       refused STALE_EPOCH
  *                    timestamp if one is given

@@ -49,7 +49,7 @@ import org.pcollections.TreePMap;
  * {@link RouteViewHolder#view()} once for each reply, so that the reply is consistent.
  */
 public final class RouteView {
-    /** Cleaned failover groups, which have no replicas, may take this much outside the quota: about 3,700 rows. */
+    /** Failover groups whose replicas were all removed may take this much outside the quota: about 3,700 rows. */
     private static final long CLEANED_BYTES_MAX = 1 << 20;
 
     static final RouteView EMPTY = new RouteView(
@@ -399,7 +399,7 @@ public final class RouteView {
         sessions.values().forEach(action);
     }
 
-    /** Returns the index of the last recorded unregistration in this broker's slot, or {@link LogIndex#NONE}. */
+    /** Returns the index of the last unregistration in this broker's {@link UnregisterRecord}, or {@link LogIndex#NONE}. */
     public LogIndex lastUnregister(BrokerIdentity broker) {
         UnregisterRecord record = unregisters.get(UnregisterRecord.slotOf(broker));
         return record == null ? LogIndex.NONE : record.last();

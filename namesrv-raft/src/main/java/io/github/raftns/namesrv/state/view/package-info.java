@@ -8,8 +8,8 @@
  *
  * <p>A lookup takes the view from the holder and calls {@code RouteView.route}. That finds the topic's
  * {@code TopicBucket} in the {@code TopicIndex} and returns the bytes cached in {@code RouteBodies}. The first lookup
- * after a change asks the distinct chunks of the bucket for the topic, has {@code RouteAssembly} build the route from
- * those reports and from each broker name's {@code BrokerGroupSummary}, and encodes it.
+ * after a change reads from the bucket what each broker name has reported of the topic. {@code RouteAssembly} builds
+ * the route from those reports and from each name's {@code BrokerGroupSummary}, and the view encodes it.
  *
  * <p>Only the apply thread publishes; any thread reads, without locks.
  */
