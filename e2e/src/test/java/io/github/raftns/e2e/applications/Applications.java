@@ -140,11 +140,7 @@ final class Applications {
     }
 
     private List<PlannedClient> warmUpClients(Client client, Side side) {
-        String name = warmUpName(client, side);
-        return Stream.of(Role.WARM_UP_CONSUMER, Role.WARM_UP_PRODUCER)
-                .map(role -> new PlannedClient(
-                        0, role, name, name + "-" + role, servers(client, side), name, Interval.NEVER, 0))
-                .toList();
+        return PlannedClient.warmingUp(warmUpName(client, side), servers(client, side));
     }
 
     private void awaitWarm(Client client, Side side) {

@@ -15,6 +15,7 @@ import io.github.raftns.lab.rocketmq.PlannedClient.Interval;
 import io.github.raftns.lab.rocketmq.PlannedClient.Role;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +75,11 @@ final class QuorumRun {
                     .orElseThrow();
         }
 
+        /** The applications of one JVM share this topic. */
+        String warmUpTopic() {
+            return "warm-up-" + kind + "-" + client;
+        }
+
         Application underStock() {
             return new Application(kind, client, Servers.STOCK);
         }
@@ -102,7 +108,10 @@ final class QuorumRun {
         this.lab = lab;
         this.fault = fault;
         hosts = List.of(network.host(), network.host(), network.host());
-        List<String> topics = applications.stream().map(Application::topic).toList();
+        List<String> topics = Stream.concat(
+                        applications.stream().map(Application::topic),
+                        applications.stream().map(Application::warmUpTopic).distinct())
+                .toList();
         for (Servers servers : Servers.values()) {
             Lab own = servers == Servers.RAFTNS_FOLLOWING_BROKERS ? secondLab : lab;
             sides.put(servers, new QuorumSide(own, servers, hosts, network.ownAddress(), topics));
@@ -113,7 +122,7 @@ final class QuorumRun {
                 // heartbeat.
                 ApplicationSpec spec = ApplicationSpec.of(client.label(), "")
                         .withFlags("-Dlab.postSubscription=true")
-                        .following(plan(kind, client));
+                        .following(warmUpPlan(kind, client), plan(kind, client));
                 jvmByPlan.put(
                         plan(kind, client),
                         StockApplication.start(lab, spec, network.host().wrapper()));
@@ -123,6 +132,7 @@ final class QuorumRun {
 
     /** Writes the table of the applications to that file, and returns what has failed. */
     List<String> play(Path table) throws IOException, InterruptedException {
+        warmUp();
         start(Kind.RUNNING);
         awaitAll(
                 "traffic before the fault",
@@ -172,6 +182,24 @@ final class QuorumRun {
         movedMillis = System.currentTimeMillis();
     }
 
+    /**
+     * Passes a message through each JVM, by way of the stock servers. On a busy machine, a JVM that has yet to load its
+     * classes starts clients many seconds late, and their first requests time out under any server.
+     */
+    private void warmUp() throws IOException {
+        List<HostPort> stock = sides.get(Servers.STOCK).addressesFromTheThird();
+        for (Application each : applications) {
+            if (each.servers() == Servers.STOCK) {
+                PlannedClient.write(
+                        warmUpPlan(each.kind(), each.client()), PlannedClient.warmingUp(each.warmUpTopic(), stock));
+            }
+        }
+        awaitAll(
+                "a first message in each JVM",
+                each -> jvmOf(each).receipts().stream()
+                        .anyMatch(receipt -> receipt.topic().equals(each.warmUpTopic())));
+    }
+
     private void start(Kind kind) throws IOException {
         long now = System.currentTimeMillis();
         for (Client client : CLIENTS) {
@@ -201,6 +229,10 @@ final class QuorumRun {
 
     private Path plan(Kind kind, Client client) {
         return lab.directory("plans").resolve(kind + "-" + client + ".log");
+    }
+
+    private Path warmUpPlan(Kind kind, Client client) {
+        return lab.directory("plans").resolve("warm-up-" + kind + "-" + client + ".log");
     }
 
     private StockApplication jvmOf(Application application) {

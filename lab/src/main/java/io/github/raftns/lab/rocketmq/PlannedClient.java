@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Describes a producer or consumer that a {@link StockApplication} starts at a given time of the wall clock. Its
@@ -61,6 +62,13 @@ public record PlannedClient(
         LITE_TOPIC_CONSUMER,
         /** With the gRPC client, this is a simple consumer. */
         POP_CONSUMER
+    }
+
+    /** Returns a consumer and a producer that start at once, and pass a few messages through this topic. */
+    public static List<PlannedClient> warmingUp(String topic, List<HostPort> servers) {
+        return Stream.of(Role.WARM_UP_CONSUMER, Role.WARM_UP_PRODUCER)
+                .map(role -> new PlannedClient(0, role, topic, topic + "-" + role, servers, topic, Interval.NEVER, 0))
+                .toList();
     }
 
     /** Writes a file for {@link ApplicationSpec#following}, which appears whole. */
