@@ -12,7 +12,7 @@
 
   <properties>
     <maven.compiler.release>8</maven.compiler.release>
-    <maven.compiler.testRelease>17</maven.compiler.testRelease>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <!-- The jar needs nothing at run time. Of Spring it uses three annotations. -->

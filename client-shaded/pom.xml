@@ -56,7 +56,8 @@
                   <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.netty:netty-buffer</include>
-                  <include>io.netty:netty-codec</include>
+                  <include>io.netty:netty-codec-base</include>
+                  <include>io.netty:netty-codec-compression</include>
                   <include>io.netty:netty-codec-haproxy</include>
                   <include>io.netty:netty-codec-http</include>
                   <include>io.netty:netty-common</include>

@@ -81,7 +81,8 @@
                     <include>com.google.protobuf:protobuf-java</include>
                     <include>org.slf4j:slf4j-api</include>
                     <include>io.netty:netty-buffer</include>
-                    <include>io.netty:netty-codec</include>
+                    <include>io.netty:netty-codec-base</include>
+                    <include>io.netty:netty-codec-compression</include>
                     <include>io.netty:netty-codec-haproxy</include>
                     <include>io.netty:netty-codec-http</include>
                     <include>io.netty:netty-common</include>
@@ -95,7 +96,6 @@
                     <include>io.micrometer</include>
                     <include>org.hdrhistogram</include>
                     <include>org.jspecify</include>
-                    <include>org.latencyutils</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -119,7 +119,7 @@ services:
       proxy: {condition: service_healthy}
 
   orders:
-    image: eclipse-temurin:17-jre-noble
+    image: eclipse-temurin:25-jre-noble
     command: java -Xmx256m -jar /opt/orders.jar
     environment:
       NAMESRV_ADDR: *name-servers

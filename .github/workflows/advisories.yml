@@ -22,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Write the SBOM
         run: ./mvnw -Prelease -DskipTests -Dtests.uncompiled=true -Dmaven.javadoc.skip=true -pl dist -am package

@@ -13,10 +13,6 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        jdk: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,15 +20,18 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: 25
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" tools/install-test-tools --linters
       - run: bash .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: reports-jdk-${{ matrix.jdk }}
+          name: reports
           path: |
             */target/*-reports
             */target/lab/**/*.log

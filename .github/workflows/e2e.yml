@@ -41,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" tools/install-test-tools
       - if: matrix.group == 'containers'

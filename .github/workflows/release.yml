@@ -36,7 +36,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: tools/release check
         env:
           RELEASE_GPG_KEY: ${{ secrets.RELEASE_GPG_KEY }}

@@ -6,8 +6,6 @@
 # program's jar, or, if this user cannot write there, in the user's cache. It never lies in a shared directory such as
 # /tmp, because the JVM runs what it holds.
 #
-# Java 17 gains little from an archive if the path of the jars has a space.
-#
 # shellcheck shell=bash
 
 # shellcheck disable=SC2034 # for launch.sh and recording.sh

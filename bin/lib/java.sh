@@ -1,13 +1,21 @@
-# Finds Java, checks its version and chooses the flags that suit it. Sourced by launch.sh.
+# Finds Java, checks its version and chooses its flags. Sourced by launch.sh.
 #
 # shellcheck shell=bash
 
-JAVA_VERSION_MIN=17
+JAVA_VERSION_MIN=25
 # Every JVM reads these variables itself: the first two before its command line, and the last one after it.
 JVM_VARIABLES=(JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS)
 COLLECTOR_FLAG='-XX:\+Use(G1|Z|Serial|Parallel|Shenandoah)GC'
+# The libraries need these flags in every raftns JVM, and the further ones in a node.
+LIBRARY_FLAGS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+# shellcheck disable=SC2034 # for launch.sh and recording.sh
+NODE_FLAGS=(
+  "${LIBRARY_FLAGS[@]}"
+  -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
+  --add-opens=java.base/java.lang=ALL-UNNAMED
+)
 
-# java_version JAVA: prints its version, such as 17.0.15 or 1.8.0_452. Reading the "release" file saves starting a JVM,
+# java_version JAVA: prints its version, such as 25.0.3 or 1.8.0_452. Reading the "release" file saves starting a JVM,
 # but a wrapper script has none.
 java_version() {
   local release text
@@ -22,7 +30,7 @@ java_version() {
   fi
 }
 
-# find_java: sets JAVA to the program, LIBRARY_FLAGS to the flags of every raftns JVM, and NODE_FLAGS to those of a node.
+# find_java: sets JAVA to the program.
 find_java() {
   local version
   if [[ -n ${JAVA_HOME:-} && -x $JAVA_HOME/bin/java ]]; then
@@ -32,22 +40,8 @@ find_java() {
   fi
   [[ $JAVA == /* ]] || JAVA=$PWD/$JAVA # bin/cluster starts nodes in their own directories
   version=$(java_version "$JAVA") || exit
-  local feature=${version%%[!0-9]*}
-  if ((feature < JAVA_VERSION_MIN)); then
+  if ((${version%%[!0-9]*} < JAVA_VERSION_MIN)); then
     die "$JAVA is Java $version, but raftns needs Java $JAVA_VERSION_MIN or newer; install one and set JAVA_HOME to it"
-  fi
-  LIBRARY_FLAGS=(--enable-native-access=ALL-UNNAMED)
-  if ((feature >= 23)); then
-    LIBRARY_FLAGS+=(--sun-misc-unsafe-memory-access=allow)
-  fi
-  # shellcheck disable=SC2034 # for the caller
-  NODE_FLAGS=(
-    "${LIBRARY_FLAGS[@]}"
-    -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
-    --add-opens=java.base/java.lang=ALL-UNNAMED
-  )
-  if ((feature < 25)); then
-    NODE_FLAGS+=(-XX:PerfDataSamplingInterval=1000) # the JVM would wake every 50 ms to update counters for jstat
   fi
 }
 

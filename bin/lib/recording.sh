@@ -97,13 +97,12 @@ list_classes() {
   wait "$training" || (($? == 143)) || fail_recording 1 "$1/log"
 }
 
-# dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. Java 17 crashes on a lambda for one
-# of picocli's Java 5 interfaces (JDK-8274944). Other releases crash on other lambdas (JDK-8356324), so a dump that
-# fails is repeated without any lambdas.
+# dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. The JVM may crash on a lambda
+# (JDK-8356324), so a dump that fails is repeated without the lambdas.
 dump_classes() {
   local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
     "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
-  grep -v '^@lambda-proxy .*)Lpicocli/' "$1.list" > "$1.kept" || exit
+  cp "$1.list" "$1.kept" || exit
   start_recording_jvm "${dump[@]}"
   if ! wait $!; then
     printf 'the JVM could not archive the lambdas; trying without them ...\n' >&2

@@ -22,7 +22,7 @@ build_stand_ins() {
   local java='ENV JAVA_HOME=/opt/java PATH=/opt/java/bin:/usr/sbin:/usr/bin'
   tar -C base_image -c . |
     docker import --change 'CMD ["/usr/bin/tini-static", "/usr/bin/sleep", "infinity"]' - debian > /dev/null
-  stand_in eclipse-temurin:17-jre-noble java_image "$java" 'CMD []'
+  stand_in eclipse-temurin:25-jre-noble java_image "$java" 'CMD []'
   stand_in "apache/rocketmq:$ROCKETMQ" rocketmq_image "$java ROCKETMQ_HOME=/opt/rocketmq" \
     'RUN useradd --create-home --uid 3000 rocketmq' 'USER rocketmq' 'WORKDIR /opt/rocketmq/bin'
   stand_in "prom/prometheus:v$PROMETHEUS" prometheus_image 'ENTRYPOINT ["/opt/prometheus"]'

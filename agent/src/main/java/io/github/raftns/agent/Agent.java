@@ -38,7 +38,7 @@ final class Agent {
         for (String rootPackage : options().packages()) {
             Optional<ClassLoader> loader = loaderOfClient(own, rootPackage);
             found |= loader.isPresent();
-            if (loader.isPresent() && loader.get() == own) {
+            if (loader.isPresent() && loader.get().equals(own)) {
                 attach(own, rootPackage);
             } else if (loader.isPresent()) {
                 log.inactive(

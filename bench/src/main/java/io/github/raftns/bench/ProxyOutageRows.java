@@ -43,12 +43,11 @@ final class ProxyOutageRows {
     }
 
     private OutageRow sends() {
-        Bound withAgent =
-                switch (outage.event()) {
-                    case ONLY_BROKER_PAUSES -> AFTER_PAUSE;
-                    case BROKER_HANGS, HOST_HANGS, DRAIN -> Bound.atMost(1);
-                    case MASTER_KILLED, NEW_TOPIC -> Bound.atMost(2);
-                };
+        Bound withAgent = switch (outage.event()) {
+            case ONLY_BROKER_PAUSES -> AFTER_PAUSE;
+            case BROKER_HANGS, HOST_HANGS, DRAIN -> Bound.atMost(1);
+            case MASTER_KILLED, NEW_TOPIC -> Bound.atMost(2);
+        };
         Bound without = outage.event() == ProxyEvent.ONLY_BROKER_PAUSES ? AFTER_PAUSE : NO_WORSE;
         return row(
                 SENDS,

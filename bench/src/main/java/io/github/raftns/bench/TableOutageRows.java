@@ -19,19 +19,17 @@ final class TableOutageRows {
     static List<OutageRow> of(TableOutage outage, Rounds rounds) {
         Map<Side, Map<Figure, Value>> sides = new EnumMap<>(Side.class);
         rounds.applications().forEach((kind, figures) -> sides.put(kind.side(), figures.values()));
-        List<Figure> shown =
-                switch (outage.event()) {
-                    case SPLIT -> List.of(Figure.REPEATED, Figure.UNCONSUMED, Figure.CONSUMER_DELAY);
-                    case ONE_RESTARTS, ALL_RESTART ->
-                        List.of(
-                                Figure.FAILED_SENDS,
-                                Figure.NO_ROUTE,
-                                Figure.AUTO_CREATED,
-                                Figure.REPEATED,
-                                Figure.CONSUMER_DELAY);
-                    case CHANGES_WHILE_DOWN, CHANGES_WHILE_HUNG ->
-                        List.of(Figure.SENDS_TO_DRAINED, Figure.SENDS_TO_DELETED);
-                };
+        List<Figure> shown = switch (outage.event()) {
+            case SPLIT -> List.of(Figure.REPEATED, Figure.UNCONSUMED, Figure.CONSUMER_DELAY);
+            case ONE_RESTARTS, ALL_RESTART ->
+                List.of(
+                        Figure.FAILED_SENDS,
+                        Figure.NO_ROUTE,
+                        Figure.AUTO_CREATED,
+                        Figure.REPEATED,
+                        Figure.CONSUMER_DELAY);
+            case CHANGES_WHILE_DOWN, CHANGES_WHILE_HUNG -> List.of(Figure.SENDS_TO_DRAINED, Figure.SENDS_TO_DELETED);
+        };
         return shown.stream()
                 .map(figure -> OutageRow.of(
                         TABLE,

@@ -62,7 +62,7 @@ final class ApplicationExecutors {
     /** Returns the application's executor if it has named one, with the client's own for the tasks that it rejects. */
     @SuppressWarnings("IllegalCatch") // the application's executor may throw anything
     private Executor configuredOr(Executor own) {
-        if (configured == DEFAULT) {
+        if (configured.equals(DEFAULT)) {
             return own;
         }
         return task -> {

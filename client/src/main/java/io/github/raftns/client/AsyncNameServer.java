@@ -216,7 +216,7 @@ public final class AsyncNameServer {
 
     /** Moves completion to the callback executor, so that the caller's code cannot block the event loop. */
     private <T> CompletableFuture<T> onCallbackExecutor(CompletableFuture<T> answer) {
-        if (callbacks == NameServer.HERE) {
+        if (callbacks.equals(NameServer.HERE)) {
             return answer;
         }
         CompletableFuture<T> theirs = CallbackDispatcher.on(callbacks, answer);

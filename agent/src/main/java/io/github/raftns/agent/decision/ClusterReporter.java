@@ -103,6 +103,7 @@ final class ClusterReporter {
         return text.length() == 0 ? "," : text.toString(); // an empty field counts as absent
     }
 
+    @SuppressWarnings("JdkObsolete") // Java 8 has no overload with a Charset
     private static String encoded(String name) {
         try {
             return URLEncoder.encode(name, "UTF-8");

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
  * <p>A node sends a message at least every 5 s. A watch without messages is begun again, however it ended. Only {@link
  * #received} may be called by any thread.
  */
+@SuppressWarnings("ReferenceEquality") // a watch belongs to one connection
 final class RouteWatch {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(7);
     private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(5);

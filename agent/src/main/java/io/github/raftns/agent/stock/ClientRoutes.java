@@ -80,6 +80,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         return found;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the client stores a new object for a changed route
     private Optional<RouteSummary> summary(String topic) {
         Object route = client.table(members.topicRouteTable).get(topic);
         Map.Entry<Object, RouteSummary> known = summaries.get(topic);

@@ -24,6 +24,7 @@ final class ProxyQueues extends TopicQueues {
     }
 
     /** Returns the queues of the topic's latest view, for which the same choice holds from its first send on. */
+    @SuppressWarnings("ReferenceEquality") // the proxy makes a new view for a changed route
     ProxyQueues at(Object latest) {
         return latest == view ? this : new ProxyQueues(members, topic, latest, choice);
     }

@@ -100,6 +100,7 @@ public final class Reflection {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // equals on the proxy would call this again
         public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             switch (method.getName()) {
                 case "equals":

@@ -46,6 +46,7 @@ class RemotingClient {
     }
 
     /** Returns the address that the client has dialled for this channel. */
+    @SuppressWarnings("ReferenceEquality") // a channel is one connection
     Optional<String> addressOf(Object channel) {
         return channelWrappers().keySet().stream()
                 .filter(address -> channel(address).orElse(null) == channel)

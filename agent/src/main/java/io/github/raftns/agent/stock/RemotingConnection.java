@@ -50,6 +50,7 @@ final class RemotingConnection implements Connection {
         return call(members.isActive, channel);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a channel is one connection
     boolean uses(Object otherChannel) {
         return channel == otherChannel;
     }

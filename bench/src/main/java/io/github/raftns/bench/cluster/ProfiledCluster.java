@@ -35,7 +35,7 @@ public final class ProfiledCluster implements AutoCloseable {
                 node.process().askToEnd();
             }
 
-            /** Until the process has ended, it may still accept changes and transfer the leadership. */
+            // Until the process has ended, it may still accept changes and transfer the leadership.
             @Override
             public boolean isOver() {
                 return !leader.process().isRunning();

@@ -90,7 +90,7 @@ record Observation(long eventMillis, Duration limit) {
                 .sorted(Comparator.comparing(Value::cutShort).thenComparingDouble(Value::amount))
                 .toList();
         Figures figures = Figures.NONE
-                .with(Figure.SLOWEST_RECOVERY, sorted.get(sorted.size() - 1))
+                .with(Figure.SLOWEST_RECOVERY, sorted.getLast())
                 .with(Figure.MEDIAN_RECOVERY, sorted.get(sorted.size() / 2))
                 .with(Figure.FASTEST_RECOVERY, sorted.get(0));
         if (sends.isEmpty()) {

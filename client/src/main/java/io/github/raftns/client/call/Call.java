@@ -128,13 +128,12 @@ public record Call(
     /** Returns the topics whose routes the write may change. An empty list means all. */
     @Override
     public List<String> touched() {
-        String topic =
-                switch (code) {
-                    case RequestCode.DELETE_TOPIC, RequestCode.REGISTER_TOPIC -> fields.get("topic");
-                    // in the order configuration the key is a topic; other items change no route
-                    case RequestCode.PUT_KV, RequestCode.DELETE_KV -> fields.get("key");
-                    default -> null;
-                };
+        String topic = switch (code) {
+            case RequestCode.DELETE_TOPIC, RequestCode.REGISTER_TOPIC -> fields.get("topic");
+            // in the order configuration the key is a topic; other items change no route
+            case RequestCode.PUT_KV, RequestCode.DELETE_KV -> fields.get("key");
+            default -> null;
+        };
         return touched.isEmpty() && topic != null ? List.of(topic) : touched;
     }
 

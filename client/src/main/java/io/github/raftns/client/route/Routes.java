@@ -193,22 +193,22 @@ public final class Routes {
 
     private Answer<Optional<Route>> read(Call call, String topic, CachedRoute known, Reply reply) throws BodyException {
         Stamp stamp = reply.stamp();
-        switch (reply.code()) {
+        return switch (reply.code()) {
             case ResponseCode.SUCCESS -> {
                 String tag = reply.field(ExtensionFields.TAG).orElse("");
-                return new Answer<>(Optional.of(changed(topic, reply.body(), tag, stamp)), stamp);
+                yield new Answer<>(Optional.of(changed(topic, reply.body(), tag, stamp)), stamp);
             }
             case ResponseCode.NOT_CHANGED -> {
                 if (known == null) {
                     throw reply.refusal(call);
                 }
-                return new Answer<>(Optional.of(confirmed(known.route(), stamp)), stamp);
+                yield new Answer<>(Optional.of(confirmed(known.route(), stamp)), stamp);
             }
             case ResponseCode.TOPIC_NOT_EXIST -> {
                 gone(topic, stamp);
-                return new Answer<>(Optional.empty(), stamp);
+                yield new Answer<>(Optional.empty(), stamp);
             }
             default -> throw reply.refusal(call);
-        }
+        };
     }
 }

@@ -68,7 +68,7 @@ final class AgentOutageE2E {
                     start(servers, "4.3.2", Jdks.java8(), hung, port, shared),
                     start(servers, "4.7.1", Jdks.java8(), hung, port, shared),
                     start(servers, "4.9.7", TestJvm.javaHome(), hung, port, shared),
-                    start(servers, "5.5.1", Jdks.newest(), hung, port, shared));
+                    start(servers, "5.5.1", TestJvm.javaHome(), hung, port, shared));
             StockApplication withoutAgent = startReady(
                     lab,
                     ApplicationSpec.of("4.7.1", servers.cluster().nameServers())
@@ -123,12 +123,11 @@ final class AgentOutageE2E {
                 .startingOn(node.address().toString());
         for (SendMode mode : MODES) {
             String topic = mode == SendMode.SYNC ? shared : servers.newTopic(servers.a(), servers.b());
-            ConsumeMode consumer =
-                    switch (mode) {
-                        case ORDERED -> ConsumeMode.ORDERLY;
-                        case ASYNC -> client.equals("4.3.2") ? ConsumeMode.PUSH : ConsumeMode.LITE_PULL;
-                        default -> ConsumeMode.PUSH;
-                    };
+            ConsumeMode consumer = switch (mode) {
+                case ORDERED -> ConsumeMode.ORDERLY;
+                case ASYNC -> client.equals("4.3.2") ? ConsumeMode.PUSH : ConsumeMode.LITE_PULL;
+                default -> ConsumeMode.PUSH;
+            };
             spec = spec.sending(mode, topic, PER_SECOND).consuming(consumer, topic, topic);
         }
         return startReady(servers.lab(), spec);

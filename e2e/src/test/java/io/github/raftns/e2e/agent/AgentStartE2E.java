@@ -16,6 +16,7 @@ import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
@@ -90,7 +91,7 @@ final class AgentStartE2E {
     @MethodSource("springReleases")
     void aSpringBootJarHasItByTheFlagByADependencyOrByBoth(String boot, String rocketmqSpring) throws Exception {
         ApplicationSpec spec =
-                servers.application("spring").onJava(boot.startsWith("2.") ? Jdks.java8() : Jdks.newest());
+                servers.application("spring").onJava(boot.startsWith("2.") ? Jdks.java8() : TestJvm.javaHome());
         Path unchanged = ApplicationJars.spring(lab, boot, rocketmqSpring, false);
         Path withDependency = ApplicationJars.spring(lab, boot, rocketmqSpring, true);
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
-import io.github.raftns.e2e.Jdks;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.Scripts;
@@ -47,10 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Installs raftns from the release archive as a new user would. {@code -Draftns.newestJdk=DIR} names the JDK for the
- * test of new Java versions; the default is the newest one under {@code /usr/lib/jvm}.
- */
+/** Installs raftns from the release archive as a new user would. */
 @Tag(Group.COMPAT)
 @Timeout(400)
 final class ReleaseArchiveE2E {
@@ -127,8 +123,8 @@ final class ReleaseArchiveE2E {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void theNewestJdkPrintsNoWarningAndServesTlsInTestMode(int nodes) throws Exception {
-        release = UnpackedRelease.unpack(scratch, Jdks.newest());
+    void aNodePrintsNoWarningAndServesTlsInTestMode(int nodes) throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
         int port = FreePorts.clusterBase(nodes);
         start(nodes, port);
 
@@ -342,12 +338,11 @@ final class ReleaseArchiveE2E {
     }
 
     @Test
-    void theNewestJdkUsesBothArchivesUntilAJarChanges() throws Exception {
-        release = UnpackedRelease.unpack(scratch, Jdks.newest());
+    void bothArchivesAreUsedUntilAJarChanges() throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
         Path archive = record(Map.of("RAFTNS_RAFT_NODE_ID", "other"));
         start(1, FreePorts.clusterBase(1));
         assertThat(mappedFiles()).contains(archive + "\n");
-        // Java 17 would archive only its own classes, because the release's path has a space.
         assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
                         .out())
                 .contains("NsMain source: shared objects file");

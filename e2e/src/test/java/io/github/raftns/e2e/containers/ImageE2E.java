@@ -85,7 +85,7 @@ final class ImageE2E {
         String unrecorded = Images.REGISTRY + "/raftns:no-archive";
         shell.run("""
         docker build --quiet --tag $1 - << 'END'
-        FROM eclipse-temurin:17-jre-noble
+        FROM eclipse-temurin:25-jre-noble
         ENV _JAVA_OPTIONS=-XX:SharedArchiveConfigFile=/missing
         END
         """, base);

@@ -29,7 +29,7 @@ final class Images {
         shell.run("""
         IFS=: read -ra entries <<< "$2"
         rm -rf application && cp -R "${entries[0]}" application && cp "${entries[@]:1}" application
-        printf '%s\\n' 'FROM eclipse-temurin:17-jre-noble' 'COPY . /application' > application/Dockerfile
+        printf '%s\\n' 'FROM eclipse-temurin:25-jre-noble' 'COPY . /application' > application/Dockerfile
         docker build --quiet --tag "$1" application
         """, image, ApplicationBuild.classPath(spec));
         return image;

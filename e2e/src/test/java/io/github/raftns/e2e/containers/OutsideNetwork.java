@@ -45,7 +45,7 @@ final class OutsideNetwork {
     boolean reaches(String address) throws InterruptedException {
         String probe = "timeout 5 bash -c ': < /dev/tcp/%s' 2> /dev/null && echo open || echo closed"
                 .formatted(address.replace(':', '/'));
-        return shell.run(RUN + "eclipse-temurin:17-jre-noble bash -c \"$1\"", probe)
+        return shell.run(RUN + "eclipse-temurin:25-jre-noble bash -c \"$1\"", probe)
                 .endsWith("open");
     }
 }

@@ -131,12 +131,11 @@ final class FaultLab implements AutoCloseable {
      */
     void cast(NodeFault fault, int round, RaftnsNode victim) throws InterruptedException {
         ready();
-        boolean leads =
-                switch (fault) {
-                    case LEADER_KILLED, LEADER_STOPPED -> true;
-                    case FOLLOWER_STOPPED -> false;
-                    case NONE, CUT_OFF, SLOW, TWO_OVERLOADED, ROLLING_RESTART -> round % 2 == 1;
-                };
+        boolean leads = switch (fault) {
+            case LEADER_KILLED, LEADER_STOPPED -> true;
+            case FOLLOWER_STOPPED -> false;
+            case NONE, CUT_OFF, SLOW, TWO_OVERLOADED, ROLLING_RESTART -> round % 2 == 1;
+        };
         RaftnsNode leader = cluster.awaitLeader(READY_TIMEOUT);
         if (leads == (leader.id() == victim.id())) {
             return;

@@ -4,7 +4,6 @@ import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.e2e.Jdks;
 import io.github.raftns.lab.network.HostNames;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.node.NodePlace;
@@ -87,26 +86,23 @@ final class HostTroubleE2E {
     }
 
     @Test
-    void anEarlyJava17ServesRoutesAndMetricsOnAKernelThatListsNoMemoryController() throws Exception {
+    void aNodeServesRoutesAndMetricsOnAKernelThatListsNoMemoryController() throws Exception {
         Path controllers = Files.writeString(
                 lab.directory("kernel").resolve("cgroups"),
                 "#subsys_name\thierarchy\tnum_cgroups\tenabled\ncpu\t0\t1\t1\ncpuacct\t0\t1\t1\npids\t0\t1\t1\n");
         String script = """
                 for old in $(awk '$3 == "cgroup" {print $2}' /proc/mounts); do umount -l "$old"; done
                 mount --bind "$0" /proc/cgroups
-                java=$1/bin/java
-                shift 2
-                exec "$java" "$@"
+                exec "$@"
                 """;
-        String java = Jdks.earlyJava17().toString();
         NodePlace place = RootAccess.require(
                 "a mount namespace",
-                () -> NodePlace.LOOPBACK.within("unshare", "-m", "sh", "-ec", script, controllers.toString(), java));
+                () -> NodePlace.LOOPBACK.within("unshare", "-m", "sh", "-ec", script, controllers.toString()));
         try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, Map.of())) {
             nodes.assertRoutesFollowBroker("Second");
 
             for (RaftnsNode node : nodes.cluster.nodes()) {
-                assertThat(node.metricsText()).contains("raftns_").doesNotContain("process_files_max");
+                assertThat(node.metricsText()).contains("raftns_", "process_files_max");
             }
         }
     }

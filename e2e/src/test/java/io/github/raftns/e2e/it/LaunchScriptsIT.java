@@ -34,11 +34,11 @@ class LaunchScriptsIT {
         String project = System.getProperty("raftns.basedir");
         Command.run("cp", "-R", project + "/bin", project + "/tools", home.toString());
         javaHome = scratch.resolve("java");
-        installJava("17.0.15");
+        installJava("25.0.3");
     }
 
     @ParameterizedTest
-    @CsvSource({"mqnamesrv, 1.8.0_452", "ns, 11.0.27", "record-classes, 16"})
+    @CsvSource({"mqnamesrv, 1.8.0_452", "ns, 17.0.15", "record-classes, 24"})
     void aJavaThatIsTooOldGetsOneLine(String script, String version) throws IOException, InterruptedException {
         installJava(version);
 
@@ -48,17 +48,17 @@ class LaunchScriptsIT {
         assertThat(result.out()).isEmpty();
         assertThat(result.err().lines())
                 .containsExactly(script + ": " + javaHome + "/bin/java is Java " + version
-                        + ", but raftns needs Java 17 or newer; install one and set JAVA_HOME to it");
+                        + ", but raftns needs Java 25 or newer; install one and set JAVA_HOME to it");
     }
 
     @ParameterizedTest
-    @CsvSource({"17.0.15, false", "21, false", "25.0.1, true", "26-ea, true"})
-    void onlyAJavaThatKnowsTheFlagIsAllowedUnsafe(String version, boolean given)
-            throws IOException, InterruptedException {
+    @CsvSource({"25", "25.0.1", "26-ea"})
+    void aJavaFrom25OnIsStartedWithTheFlagsForTheLibraries(String version) throws IOException, InterruptedException {
         installJava(version);
         create("lib/raftns-namesrv-1.2.jar");
 
-        assertThat(run("ns").out().contains("--sun-misc-unsafe-memory-access")).isEqualTo(given);
+        assertThat(run("ns").out().lines())
+                .contains("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
     }
 
     @Test

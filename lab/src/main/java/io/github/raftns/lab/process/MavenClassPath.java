@@ -13,19 +13,9 @@ import java.util.TreeMap;
 
 /** Resolves the jars that a POM needs with Maven, once, and caches the class path in the build directory. */
 public final class MavenClassPath {
-    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
     private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(5);
     private static final String RESULT = "class-path.txt";
-    private static final String AGGREGATOR = """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>io.github.raftns.lab</groupId>
-              <artifactId>class-paths</artifactId>
-              <version>1</version>
-              <packaging>pom</packaging>
-              <modules>%s</modules>
-            </project>
-            """;
 
     private MavenClassPath() {}
 
@@ -83,7 +73,16 @@ public final class MavenClassPath {
             Files.writeString(directory.resolve(module).resolve("pom.xml"), poms.get(module));
             modules.append("<module>").append(module).append("</module>");
         }
-        Path pom = Files.writeString(directory.resolve("pom.xml"), AGGREGATOR.formatted(modules));
+        Path pom = Files.writeString(directory.resolve("pom.xml"), """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>io.github.raftns.lab</groupId>
+              <artifactId>class-paths</artifactId>
+              <version>1</version>
+              <packaging>pom</packaging>
+              <modules>%s</modules>
+            </project>
+            """.formatted(modules));
         ChildExit offline = maven(name, pom, Optional.of("-o"));
         if (offline.code() != 0) {
             ChildExit online = maven(name, pom, Optional.empty());

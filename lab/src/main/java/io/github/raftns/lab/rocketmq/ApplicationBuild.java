@@ -69,12 +69,11 @@ public final class ApplicationBuild {
 
     /** Compiles what the specification needs, once for each state of the sources, and returns the application's class path. */
     public static String classPath(ApplicationSpec spec) throws InterruptedException {
-        String libraries =
-                switch (spec.program()) {
-                    case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
-                    case GRPC_PROGRAM, GRPC_PLAN_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
-                    default -> clientClassPath(spec.client());
-                };
+        String libraries = switch (spec.program()) {
+            case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
+            case GRPC_PROGRAM, GRPC_PLAN_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
+            default -> clientClassPath(spec.client());
+        };
         Path classes = BuildCache.alone(cache -> {
             String name = spec.client() + "-" + String.join("-", spec.rootClasses()) + "-" + latestChangeMillis();
             Path all = Files.createDirectories(cache.resolve("applications"));

@@ -85,6 +85,6 @@ public final class LookupTimer {
         return new Times(
                 sorted.size(),
                 Duration.ofNanos(sorted.get((int) (sorted.size() * 0.99))),
-                Duration.ofNanos(sorted.get(sorted.size() - 1)));
+                Duration.ofNanos(sorted.getLast()));
     }
 }

@@ -1,16 +1,11 @@
 package io.github.raftns.namesrv.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.github.raftns.namesrv.metrics.SystemBean;
 import io.github.raftns.namesrv.server.http.HttpLimits;
 import io.github.raftns.rpc.server.ServerLimits;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Divides the process's limit on open files, so that clients cannot take the files that the disk, the peers and the
@@ -38,11 +33,7 @@ record OpenFiles(long limit, int cores) {
     private static final int PART_MIN = 16;
 
     private static final int CORES = Runtime.getRuntime().availableProcessors();
-    private static final Pattern SOFT_LIMIT = Pattern.compile("Max open files +(\\d+)");
-
-    /** {@code /proc/self/limits} is read only once, because no file descriptor may be free later. */
-    private static final long LIMIT_WITHOUT_BEAN =
-            SystemBean.get().isPresent() ? -1 : limitIn(Path.of("/proc/self/limits"));
+    private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
 
     /**
      * Reads the present limit, which {@code prlimit} can change while the node runs. That is one system call.
@@ -50,21 +41,9 @@ record OpenFiles(long limit, int cores) {
      * @param eventLoops the main port's, which {@code serverSelectorThreads} may raise above the number of cores
      */
     static OpenFiles ofProcess(int eventLoops) {
-        long limit = SystemBean.get().orElse(null) instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount()
-                : LIMIT_WITHOUT_BEAN;
+        long limit = SYSTEM instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1;
         int cores = CORES + Math.max(0, eventLoops - CORES) / FURTHER_LOOPS_OF_A_CORE;
         return new OpenFiles(limit > 0 ? limit : Integer.MAX_VALUE, cores);
-    }
-
-    /** Returns the soft limit on open files from a file like {@code /proc/self/limits}, or -1 if there is none. */
-    static long limitIn(Path limits) {
-        try {
-            Matcher line = SOFT_LIMIT.matcher(Files.readString(limits));
-            return line.find() ? Long.parseLong(line.group(1)) : -1;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the limit on open files from " + limits, unreadable);
-        }
     }
 
     int httpConnections() {

@@ -23,17 +23,12 @@ public record BrokerSender(BrokerName name, BrokerAddress address) {
 
     /** Returns null unless the request is a broker's. */
     public static BrokerSender of(Request request) {
-        if (request instanceof RegisterBrokerRequest register) {
-            return of(register.broker());
-        }
-        if (request instanceof UnregisterBrokerRequest unregister) {
-            return of(unregister.broker());
-        }
-        if (request instanceof QueryDataVersionRequest query) {
-            return of(query.broker());
-        }
-        return request instanceof HeartbeatRequest heartbeat
-                ? new BrokerSender(heartbeat.name(), heartbeat.address())
-                : null;
+        return switch (request) {
+            case RegisterBrokerRequest register -> of(register.broker());
+            case UnregisterBrokerRequest unregister -> of(unregister.broker());
+            case QueryDataVersionRequest query -> of(query.broker());
+            case HeartbeatRequest heartbeat -> new BrokerSender(heartbeat.name(), heartbeat.address());
+            default -> null;
+        };
     }
 }

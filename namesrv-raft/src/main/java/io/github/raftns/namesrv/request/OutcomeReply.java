@@ -43,32 +43,25 @@ public final class OutcomeReply {
 
     /** Returns the error response for a native client, which can find the leader and knows when a retry is safe. */
     public static Response nativeFailure(Outcome outcome) {
-        if (outcome instanceof Outcome.NotLeader notLeader) {
-            return Response.error(ResponseCode.NOT_LEADER, notLeader(notLeader));
-        }
-        if (outcome instanceof Outcome.Unknown unknown) {
-            return Response.error(ResponseCode.OUTCOME_UNKNOWN, unknown(unknown));
-        }
-        if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.SESSION_EXPIRED) {
-            return Response.error(ResponseCode.SESSION_EXPIRED, refused(refused));
-        }
-        if (outcome instanceof Outcome.Overloaded overloaded) {
-            return Response.error(ResponseCode.SYSTEM_BUSY, "busy, nothing was changed: " + overloaded.what());
-        }
-        return other(outcome);
+        return switch (outcome) {
+            case Outcome.NotLeader notLeader -> Response.error(ResponseCode.NOT_LEADER, notLeader(notLeader));
+            case Outcome.Unknown unknown -> Response.error(ResponseCode.OUTCOME_UNKNOWN, unknown(unknown));
+            case Outcome.Refused refused
+            when refused.reason() == Refusal.SESSION_EXPIRED ->
+                Response.error(ResponseCode.SESSION_EXPIRED, refused(refused));
+            case Outcome.Overloaded overloaded ->
+                Response.error(ResponseCode.SYSTEM_BUSY, "busy, nothing was changed: " + overloaded.what());
+            default -> other(outcome);
+        };
     }
 
     private static Response other(Outcome outcome) {
-        if (outcome instanceof Outcome.Refused refused) {
-            return Response.error(ResponseCode.SYSTEM_ERROR, refused(refused));
-        }
-        if (outcome instanceof Outcome.Overloaded) {
-            return overloaded();
-        }
-        if (outcome instanceof Outcome.Unknown unknown) {
-            return Response.error(ResponseCode.SYSTEM_BUSY, unknown(unknown));
-        }
-        throw new IllegalArgumentException("not a failure: " + outcome);
+        return switch (outcome) {
+            case Outcome.Refused refused -> Response.error(ResponseCode.SYSTEM_ERROR, refused(refused));
+            case Outcome.Overloaded _ -> overloaded();
+            case Outcome.Unknown unknown -> Response.error(ResponseCode.SYSTEM_BUSY, unknown(unknown));
+            default -> throw new IllegalArgumentException("not a failure: " + outcome);
+        };
     }
 
     private static String refused(Outcome.Refused outcome) {

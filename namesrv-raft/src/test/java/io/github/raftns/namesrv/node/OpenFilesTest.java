@@ -26,9 +26,10 @@ class OpenFilesTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theLimitInTheProcessesFileIsTheOneThatTheJvmReports() {
-        assertThat(OpenFiles.limitIn(Path.of("/proc/self/limits")))
-                .isEqualTo(OpenFiles.ofProcess(2).limit());
+    void theLimitIsTheSoftLimitOfTheProcess() {
+        assertThat(Path.of("/proc/self/limits"))
+                .content()
+                .containsPattern("Max open files +" + OpenFiles.ofProcess(2).limit() + " ");
     }
 
     @Test

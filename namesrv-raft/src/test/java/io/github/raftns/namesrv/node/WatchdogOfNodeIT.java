@@ -87,13 +87,12 @@ class WatchdogOfNodeIT {
     void aThreadThatHangsShowsInLivezUntilItGoesOn(String part) throws Exception {
         try (NameServerNode node = start("raft.withoutQuorum=follow-brokers\n")) {
             NodeAssembly parts = node.runtime().orElseThrow().parts();
-            Timers thread =
-                    switch (part) {
-                        case "controller" -> parts.proposalTime;
-                        case "failover" -> parts.failoverTime;
-                        case "watch" -> parts.watchTime;
-                        default -> parts.provisionalTime;
-                    };
+            Timers thread = switch (part) {
+                case "controller" -> parts.proposalTime;
+                case "failover" -> parts.failoverTime;
+                case "watch" -> parts.watchTime;
+                default -> parts.provisionalTime;
+            };
             CompletableFuture<Void> released = new CompletableFuture<>();
             thread.after(Duration.ZERO, released::join);
             try {

@@ -87,11 +87,10 @@ public final class FrameParser {
         int typeAndLength = in.readInt();
         HeaderForm form = checkHead(typeAndLength, frameBytes);
         int headerBytes = headerBytes(typeAndLength);
-        FrameHeader header =
-                switch (form) {
-                    case JSON -> json.decode(in, headerBytes);
-                    case BINARY -> binary.decode(in.readSlice(headerBytes));
-                };
+        FrameHeader header = switch (form) {
+            case JSON -> json.decode(in, headerBytes);
+            case BINARY -> binary.decode(in.readSlice(headerBytes));
+        };
         int bodyBytes = frameBytes - FrameLimits.FRAME_BYTES_MIN - headerBytes;
         return new Frame(header, bodyBytes == 0 ? Unpooled.EMPTY_BUFFER : in.readRetainedSlice(bodyBytes));
     }

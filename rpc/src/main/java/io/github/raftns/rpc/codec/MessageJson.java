@@ -50,22 +50,21 @@ public final class MessageJson {
     }
 
     private static void writeValue(JsonGenerator json, Object value) throws IOException {
-        if (value instanceof List<?> list) {
-            json.writeStartArray();
-            for (Object element : list) {
-                writeValue(json, element);
+        switch (value) {
+            case List<?> list -> {
+                json.writeStartArray();
+                for (Object element : list) {
+                    writeValue(json, element);
+                }
+                json.writeEndArray();
             }
-            json.writeEndArray();
-        } else if (value instanceof Message message) {
-            write(json, message);
-        } else if (value instanceof String text) {
-            json.writeString(text);
-        } else if (value instanceof Boolean flag) {
-            json.writeBoolean(flag);
-        } else if (value instanceof Integer || value instanceof Long) {
-            json.writeNumber(((Number) value).longValue());
-        } else {
-            throw new IllegalArgumentException("a " + value.getClass().getName() + " has no form in JSON");
+            case Message message -> write(json, message);
+            case String text -> json.writeString(text);
+            case Boolean flag -> json.writeBoolean(flag);
+            case Integer number -> json.writeNumber(number);
+            case Long number -> json.writeNumber(number);
+            default ->
+                throw new IllegalArgumentException("a " + value.getClass().getName() + " has no form in JSON");
         }
     }
 }

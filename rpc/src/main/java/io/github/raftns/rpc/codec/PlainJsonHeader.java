@@ -62,18 +62,17 @@ final class PlainJsonHeader {
             if (name == null || !json.skip(':')) {
                 return null;
             }
-            boolean plain =
-                    switch (name) {
-                        case "code" -> (code = json.integer()) != PlainJson.NONE;
-                        case "version" -> (version = json.integer()) != PlainJson.NONE;
-                        case "opaque" -> (opaque = json.integer()) != PlainJson.NONE;
-                        case "flag" -> (flags = json.integer()) != PlainJson.NONE;
-                        case "remark" -> (remark = json.string(KNOWN)) != null;
-                        case "extFields" -> (extFields = extFields(json, extFieldsMax)) != null;
-                        case "language" -> (language = json.string(USUAL_LANGUAGES)) != null;
-                        case "serializeTypeCurrentRPC" -> json.skipString(); // the value is not used
-                        default -> false;
-                    };
+            boolean plain = switch (name) {
+                case "code" -> (code = json.integer()) != PlainJson.NONE;
+                case "version" -> (version = json.integer()) != PlainJson.NONE;
+                case "opaque" -> (opaque = json.integer()) != PlainJson.NONE;
+                case "flag" -> (flags = json.integer()) != PlainJson.NONE;
+                case "remark" -> (remark = json.string(KNOWN)) != null;
+                case "extFields" -> (extFields = extFields(json, extFieldsMax)) != null;
+                case "language" -> (language = json.string(USUAL_LANGUAGES)) != null;
+                case "serializeTypeCurrentRPC" -> json.skipString(); // the value is not used
+                default -> false;
+            };
             if (!plain) {
                 return null;
             }

@@ -10,7 +10,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,13 +48,7 @@ public final class ClientTls {
 
     /** Returns the handler of a new connection to this host. */
     public SslHandler newHandler(ByteBufAllocator allocator, String host, int port) {
-        SslHandler handler = context.newHandler(allocator, options.serverName().orElse(host), port);
-        if (options.verify()) {
-            SSLParameters parameters = handler.engine().getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            handler.engine().setSSLParameters(parameters);
-        }
-        return handler;
+        return context.newHandler(allocator, options.serverName().orElse(host), port);
     }
 
     /** Uses the files for new connections if they have changed and work. Otherwise it logs the reason once. */
@@ -97,7 +90,9 @@ public final class ClientTls {
                     authorities.get(), contents.authorities().orElseThrow()));
         }
         try {
-            context = builder.sslProvider(SslProvider.JDK).build();
+            context = builder.sslProvider(SslProvider.JDK)
+                    .endpointIdentificationAlgorithm(options.verify() ? "HTTPS" : null)
+                    .build();
         } catch (SSLException failed) {
             throw new TlsFault("TLS cannot be set up: " + TlsFault.reason(failed), failed);
         }

@@ -72,10 +72,13 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         }
     }
 
-    /** Returns a client that shows the certificate of the files. */
+    /** Returns a client that shows the certificate of the files, and checks no host name. */
     static SslContextBuilder client(TlsFiles files, TlsContents contents) throws TlsFault {
         X509Certificate[] chain = certificates(files.chain(), contents.chain());
         return SslContextBuilder.forClient()
+                // A connection to a member is given no host name. MemberTrust compares the certificate with all
+                // members.
+                .endpointIdentificationAlgorithm(null)
                 .keyManager(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
 
@@ -91,7 +94,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 settings,
                 SslContextBuilder.forServer(made.key(), made.certificate())
                         .trustManager(InsecureTrustManagerFactory.INSTANCE),
-                SslContextBuilder.forClient(),
+                SslContextBuilder.forClient().endpointIdentificationAlgorithm(null),
                 Optional.empty(),
                 "the certificate for tests");
     }

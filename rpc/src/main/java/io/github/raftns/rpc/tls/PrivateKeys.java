@@ -87,9 +87,7 @@ final class PrivateKeys {
 
     private static PKCS8EncodedKeySpec decrypt(EncryptedPrivateKeyInfo info, String password)
             throws GeneralSecurityException {
-        // Java 17 names the cipher of PBES2 only in the text of its parameters.
-        String algorithm =
-                info.getAlgName().equals("PBES2") ? String.valueOf(info.getAlgParameters()) : info.getAlgName();
+        String algorithm = info.getAlgName();
         Cipher cipher = Cipher.getInstance(algorithm);
         cipher.init(
                 Cipher.DECRYPT_MODE,

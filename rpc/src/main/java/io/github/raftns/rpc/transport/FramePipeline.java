@@ -2,6 +2,7 @@ package io.github.raftns.rpc.transport;
 
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -51,6 +52,8 @@ public final class FramePipeline {
             int readBytesMax) {
         pipeline.channel()
                 .config()
+                // Bolt takes this pool too. Netty's default would be a second one.
+                .setAllocator(PooledByteBufAllocator.DEFAULT)
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, readBytesMax)
                                 .maxMessagesPerRead(READS_PER_TURN));

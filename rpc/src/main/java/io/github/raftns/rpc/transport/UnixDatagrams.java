@@ -6,9 +6,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDomainDatagramChannel;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainDatagramPacket;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends texts to one Unix datagram socket, which JDK 17 does not support. It works only on Linux. It has its own
+ * Sends texts to one Unix datagram socket, which the JDK does not support. It works only on Linux. It has its own
  * thread, so that it can still send when the event loops are stuck. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // close waits for the termination future
@@ -49,7 +50,8 @@ public final class UnixDatagrams implements AutoCloseable {
             throw new IOException(
                     "no epoll here: " + Epoll.unavailabilityCause().getMessage(), Epoll.unavailabilityCause());
         }
-        EventLoopGroup loop = new EpollEventLoopGroup(1, new DefaultThreadFactory("raftns-datagrams", true));
+        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("raftns-datagrams", true), EpollIoHandler.newFactory());
         ChannelFuture opened = new Bootstrap()
                 .group(loop)
                 .channel(EpollDomainDatagramChannel.class)

@@ -86,13 +86,12 @@ class PlainRegistrationTest {
         int end = Math.min(body.length, at + random.nextInt(40));
         String text = new String(body, StandardCharsets.ISO_8859_1);
         char other = SPICE.charAt(random.nextInt(SPICE.length()));
-        String changed =
-                switch (random.nextInt(4)) {
-                    case 0 -> text.substring(0, at) + other + text.substring(at + 1);
-                    case 1 -> text.substring(0, at) + text.substring(at + 1);
-                    case 2 -> text.substring(0, at) + other + text.substring(at);
-                    default -> text.substring(0, end) + text.substring(at);
-                };
+        String changed = switch (random.nextInt(4)) {
+            case 0 -> text.substring(0, at) + other + text.substring(at + 1);
+            case 1 -> text.substring(0, at) + text.substring(at + 1);
+            case 2 -> text.substring(0, at) + other + text.substring(at);
+            default -> text.substring(0, end) + text.substring(at);
+        };
         return changed.getBytes(StandardCharsets.ISO_8859_1);
     }
 

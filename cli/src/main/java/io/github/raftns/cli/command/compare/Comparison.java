@@ -158,14 +158,13 @@ final class Comparison {
     }
 
     private static CompletableFuture<Answer<Optional<EncodedBody>>> ask(Unit unit, NodeConnection node) {
-        CompletableFuture<Optional<EncodedBody>> answer =
-                switch (unit.part()) {
-                    case BROKER -> node.clusterInfo().thenApply(Optional::of);
-                    case TOPIC -> node.topics().thenApply(Optional::of);
-                    case ROUTE -> node.route(unit.name());
-                    case KV -> node.kvTable(new KvNamespace(unit.name()));
-                    case SETTING -> node.configuration().thenApply(Optional::of);
-                };
+        CompletableFuture<Optional<EncodedBody>> answer = switch (unit.part()) {
+            case BROKER -> node.clusterInfo().thenApply(Optional::of);
+            case TOPIC -> node.topics().thenApply(Optional::of);
+            case ROUTE -> node.route(unit.name());
+            case KV -> node.kvTable(new KvNamespace(unit.name()));
+            case SETTING -> node.configuration().thenApply(Optional::of);
+        };
         return Nodes.settled(node.address(), answer);
     }
 

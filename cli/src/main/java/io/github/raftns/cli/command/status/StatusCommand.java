@@ -96,12 +96,11 @@ public final class StatusCommand implements Callable<Integer> {
             }
             StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
             waiting.awaitAddresses();
-            StatusWait.Result result =
-                    switch (condition) {
-                        case HEALTHY -> waiting.untilHealthy(nodesOnly);
-                        case READY -> waiting.untilReady(http);
-                        case LEADER -> waiting.untilLeader(http);
-                    };
+            StatusWait.Result result = switch (condition) {
+                case HEALTHY -> waiting.untilHealthy(nodesOnly);
+                case READY -> waiting.untilReady(http);
+                case LEADER -> waiting.untilLeader(http);
+            };
             report(nodes, result.survey());
             return exitCode(result);
         }

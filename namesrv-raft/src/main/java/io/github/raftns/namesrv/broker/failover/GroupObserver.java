@@ -147,18 +147,17 @@ final class GroupObserver {
     }
 
     private Optional<BrokerSender> startingSender(FailoverRequest request) {
-        Optional<BrokerAddress> address =
-                switch (request.getKind()) {
-                    case CLAIM_ID, REGISTER -> Optional.of(new BrokerAddress(request.getAddress()));
-                    case ASK_FOR_ELECTION ->
-                        Optional.ofNullable(ports.views()
-                                        .view()
-                                        .failoverGroup(new BrokerName(request.getBroker()))
-                                        .replicas()
-                                        .get(request.getId()))
-                                .map(FailoverGroup.Replica::address);
-                    default -> Optional.empty();
-                };
+        Optional<BrokerAddress> address = switch (request.getKind()) {
+            case CLAIM_ID, REGISTER -> Optional.of(new BrokerAddress(request.getAddress()));
+            case ASK_FOR_ELECTION ->
+                Optional.ofNullable(ports.views()
+                                .view()
+                                .failoverGroup(new BrokerName(request.getBroker()))
+                                .replicas()
+                                .get(request.getId()))
+                        .map(FailoverGroup.Replica::address);
+            default -> Optional.empty();
+        };
         return address.map(found -> new BrokerSender(new BrokerName(request.getBroker()), found));
     }
 

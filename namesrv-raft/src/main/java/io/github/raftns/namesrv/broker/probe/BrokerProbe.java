@@ -53,7 +53,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
         ProbeConnection connection =
-                connections.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
+                connections.computeIfAbsent(address, _ -> new ProbeConnection(ports, target, redialAfter));
         if (closed) {
             disconnect(address);
         }

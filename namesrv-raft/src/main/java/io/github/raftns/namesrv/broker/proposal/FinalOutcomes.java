@@ -34,18 +34,15 @@ public final class FinalOutcomes {
 
     /** Returns empty when the command must go through the log. */
     public static Optional<Outcome> find(RouteView view, Command command) {
-        if (command instanceof UnregisterBroker unregister) {
-            return unregister(view, unregister);
-        }
-        if (command instanceof SequencedWrite write) {
-            return write(view, write.number());
-        }
-        if (command instanceof CloseSession close) {
-            return isGone(view, close.session())
-                    ? Optional.of(new Outcome.Unchanged(view.at().index()))
-                    : Optional.empty();
-        }
-        return command instanceof DropTopics drop ? drop(view, drop) : Optional.empty();
+        return switch (command) {
+            case UnregisterBroker unregister -> unregister(view, unregister);
+            case SequencedWrite write -> write(view, write.number());
+            case CloseSession close
+            when isGone(view, close.session()) ->
+                Optional.of(new Outcome.Unchanged(view.at().index()));
+            case DropTopics drop -> drop(view, drop);
+            default -> Optional.empty();
+        };
     }
 
     private static Optional<Outcome> write(RouteView view, WriteNumber number) {

@@ -22,30 +22,24 @@ final class NoOpDetector {
     private NoOpDetector() {}
 
     static boolean isNoOp(RouteView view, Command command) {
-        if (command instanceof PutKv put) {
-            return put.value().equals(view.configuration().value(put.item()));
-        }
-        if (command instanceof ReplaceKv replace) {
-            return replace.replaced().isEmpty() && isNoOp(view, replace.put());
-        }
-        if (command instanceof DeleteKv delete) {
-            return view.configuration().value(delete.item()) == null;
-        }
-        if (command instanceof ChangePermission change) {
-            GroupView group = view.group(change.broker());
-            return group == null || !change.changes(group.row().mask());
-        }
-        if (command instanceof DeleteTopic delete) {
-            return view.brokersOf(delete.topic()).stream()
-                    .map(view::group)
-                    .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
-        }
-        if (command instanceof PutTopic put) {
-            return put.queues().keySet().stream()
-                    .allMatch(name -> has(view.group(name), put.on(name, view.topic(name, put.topic()))));
-        }
-        return command instanceof ChangeSettings change
-                && has(view.configuration().settings(), change);
+        return switch (command) {
+            case PutKv put -> put.value().equals(view.configuration().value(put.item()));
+            case ReplaceKv replace -> replace.replaced().isEmpty() && isNoOp(view, replace.put());
+            case DeleteKv delete -> view.configuration().value(delete.item()) == null;
+            case ChangePermission change -> {
+                GroupView group = view.group(change.broker());
+                yield group == null || !change.changes(group.row().mask());
+            }
+            case DeleteTopic delete ->
+                view.brokersOf(delete.topic()).stream()
+                        .map(view::group)
+                        .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
+            case PutTopic put ->
+                put.queues().keySet().stream()
+                        .allMatch(name -> has(view.group(name), put.on(name, view.topic(name, put.topic()))));
+            case ChangeSettings change -> has(view.configuration().settings(), change);
+            default -> false;
+        };
     }
 
     /**

@@ -126,21 +126,16 @@ public final class ProposalManager implements LeaderApi {
         if (!leadership.isLeader()) {
             return CompletableFuture.completedStage(notLeader(leadership));
         }
-        if (request instanceof LeaderRequest.Confirm confirm) {
-            return confirm(confirm);
-        }
-        if (request instanceof LeaderRequest.Offer offer) {
-            return awaitOwnCopy(offer);
-        }
-        if (request instanceof LeaderRequest.Direct direct) {
-            return direct.command() instanceof UnregisterBroker unregister
-                    ? unregister(unregister.broker(), direct)
-                    : adminCommands.handle(direct);
-        }
-        if (request instanceof LeaderRequest.Register register) {
-            return register(register, register.base(), Epoch.NONE, register.arrival());
-        }
-        return update((LeaderRequest.Update) request);
+        return switch (request) {
+            case LeaderRequest.Confirm confirm -> confirm(confirm);
+            case LeaderRequest.Offer offer -> awaitOwnCopy(offer);
+            case LeaderRequest.Direct direct ->
+                direct.command() instanceof UnregisterBroker unregister
+                        ? unregister(unregister.broker(), direct)
+                        : adminCommands.handle(direct);
+            case LeaderRequest.Register register -> register(register, register.base(), Epoch.NONE, register.arrival());
+            case LeaderRequest.Update update -> update(update);
+        };
     }
 
     /** Waits for the entry that began the update's epoch, since the sending node may have applied it first. */

@@ -98,27 +98,21 @@ final class RegistrationEvaluator {
 
     /** Carries out a decision. The returned stage completes on the proposal thread. */
     private CompletionStage<Result> carryOut(RegistrationRules.Decision decision, RegistrationFacts facts) {
-        if (decision instanceof RegistrationRules.Propose propose) {
-            return propose(facts, propose.command());
-        }
-        if (decision instanceof RegistrationRules.Confirm) {
-            return confirm(facts);
-        }
-        if (decision instanceof RegistrationRules.AskAboutFormerProcess ask) {
-            return askAboutFormerProcess(facts, ask.suspected());
-        }
-        if (decision instanceof RegistrationRules.RefuseClaim claim) {
-            return refuse(facts, claim);
-        }
-        if (decision instanceof RegistrationRules.RefuseRepeat repeat) {
-            rememberRepeat(facts);
-            return completedStage(new Done(repeat.refusal()));
-        }
-        if (decision instanceof RegistrationRules.Shed shed) {
-            ports.metrics().sheds(OverloadSource.DESK).add();
-            return completedStage(new Done(new Outcome.Overloaded(shed.busyWith())));
-        }
-        return completedStage(new Done(((RegistrationRules.Reply) decision).outcome()));
+        return switch (decision) {
+            case RegistrationRules.Propose propose -> propose(facts, propose.command());
+            case RegistrationRules.Confirm _ -> confirm(facts);
+            case RegistrationRules.AskAboutFormerProcess ask -> askAboutFormerProcess(facts, ask.suspected());
+            case RegistrationRules.RefuseClaim claim -> refuse(facts, claim);
+            case RegistrationRules.RefuseRepeat repeat -> {
+                rememberRepeat(facts);
+                yield completedStage(new Done(repeat.refusal()));
+            }
+            case RegistrationRules.Shed shed -> {
+                ports.metrics().sheds(OverloadSource.DESK).add();
+                yield completedStage(new Done(new Outcome.Overloaded(shed.busyWith())));
+            }
+            case RegistrationRules.Reply reply -> completedStage(new Done(reply.outcome()));
+        };
     }
 
     private CompletionStage<Result> propose(RegistrationFacts facts, RegisterBroker command) {

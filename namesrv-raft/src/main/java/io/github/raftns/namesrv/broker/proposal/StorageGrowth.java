@@ -43,22 +43,16 @@ final class StorageGrowth {
 
     /** Sessions do not count against the quota, since the state machine limits their number. */
     long of(Command command) {
-        if (command instanceof SequencedWrite sequenced) {
-            return of(sequenced.write());
-        }
-        if (command instanceof RegisterBroker register) {
-            return ofRegisterBroker(register);
-        }
-        if (command instanceof PutTopic put) {
-            return ofPutTopic(put);
-        }
-        if (command instanceof PutKv put) {
-            return ofPutKv(put);
-        }
-        if (command instanceof ReplaceKv replace) {
-            return replace.replaced().isEmpty() ? ofPutKv(replace.put()) : 0; // a move ignores the quota
-        }
-        return command instanceof DeleteTopic delete ? ofDeleteTopic(delete) : 0;
+        return switch (command) {
+            case SequencedWrite sequenced -> of(sequenced.write());
+            case RegisterBroker register -> ofRegisterBroker(register);
+            case PutTopic put -> ofPutTopic(put);
+            case PutKv put -> ofPutKv(put);
+            // A move ignores the quota.
+            case ReplaceKv replace -> replace.replaced().isEmpty() ? ofPutKv(replace.put()) : 0;
+            case DeleteTopic delete -> ofDeleteTopic(delete);
+            default -> 0;
+        };
     }
 
     private long ofRegisterBroker(RegisterBroker command) {

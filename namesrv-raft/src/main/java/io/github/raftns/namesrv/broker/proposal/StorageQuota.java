@@ -124,24 +124,17 @@ final class StorageQuota implements Proposer {
     }
 
     private static String subject(Command command) {
-        if (command instanceof SequencedWrite sequenced) {
-            return subject(sequenced.write());
-        }
-        if (command instanceof RegisterBroker register) {
-            return "registration of " + register.registration().broker().key() + " at "
-                    + register.registration().broker().address();
-        }
-        if (command instanceof PutTopic put) {
-            return "topic " + put.topic();
-        }
-        if (command instanceof DeleteTopic deletion) {
-            return "the deletion of topic " + deletion.topic();
-        }
-        if (command instanceof ReplaceKv replace) {
-            return subject(replace.put());
-        }
-        return command instanceof PutKv put
-                ? "item " + put.item().key() + " of namespace " + put.item().namespace()
-                : "this";
+        return switch (command) {
+            case SequencedWrite sequenced -> subject(sequenced.write());
+            case RegisterBroker register ->
+                "registration of " + register.registration().broker().key() + " at "
+                        + register.registration().broker().address();
+            case PutTopic put -> "topic " + put.topic();
+            case DeleteTopic deletion -> "the deletion of topic " + deletion.topic();
+            case ReplaceKv replace -> subject(replace.put());
+            case PutKv put ->
+                "item " + put.item().key() + " of namespace " + put.item().namespace();
+            default -> "this";
+        };
     }
 }

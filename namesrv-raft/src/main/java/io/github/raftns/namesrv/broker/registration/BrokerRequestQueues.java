@@ -103,6 +103,7 @@ public final class BrokerRequestQueues {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // each connection has one peer
     private void enter(Entry entry) {
         synchronized (this) {
             Deque<Entry> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));

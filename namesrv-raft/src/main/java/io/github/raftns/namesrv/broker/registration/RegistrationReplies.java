@@ -68,23 +68,25 @@ public final class RegistrationReplies {
     /** Replies with the outcome of a comparison or a write. */
     void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
         context.refreshView();
-        if (outcome instanceof Outcome.Applied applied) {
-            metrics.registration(RegistrationResult.CHANGED);
-            succeed(context, broker, applied.index());
-        } else if (outcome instanceof Outcome.Unchanged unchanged) {
-            unchanged(context, broker, unchanged.index());
-        } else if (outcome instanceof Outcome.Refused refused) {
-            metrics.registration(RegistrationResult.REFUSED);
-            context.reply(
-                    refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
-                            ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
-                            : context.failure(outcome));
-        } else {
-            if (outcome instanceof Outcome.Unknown) {
+        switch (outcome) {
+            case Outcome.Applied applied -> {
+                metrics.registration(RegistrationResult.CHANGED);
+                succeed(context, broker, applied.index());
+            }
+            case Outcome.Unchanged unchanged -> unchanged(context, broker, unchanged.index());
+            case Outcome.Refused refused -> {
+                metrics.registration(RegistrationResult.REFUSED);
+                context.reply(
+                        refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
+                                ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
+                                : context.failure(outcome));
+            }
+            case Outcome.Unknown _ -> {
                 // It may have been applied under an epoch unknown here, so an unregister must look the epoch up.
                 context.peer().execute(() -> context.connection().forget(broker));
+                fail(context, context.failure(outcome));
             }
-            fail(context, context.failure(outcome));
+            case Outcome.NotLeader _, Outcome.Overloaded _ -> fail(context, context.failure(outcome));
         }
     }
 

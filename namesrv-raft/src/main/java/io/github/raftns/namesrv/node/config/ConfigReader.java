@@ -254,7 +254,7 @@ public final class ConfigReader {
         DirectoryOwner owner = DirectoryOwner.of(values.value(Settings.LISTEN_PORT), file);
         DefaultDataDirectory defaults = new DefaultDataDirectory(defaultDataDirectory(nodeId.value()), nodeId, owner);
         Path path = defaults.choose(values.optional(Settings.PEERS).isPresent());
-        if (!path.isAbsolute()) {
+        if (HomeDirectory.dependsOnWorkingDirectory(path)) {
             values.warn("this user has no home directory, so the data is in " + path.toAbsolutePath()
                     + ", and a start in another directory would not find it; set raft.dataDir to that path");
         }
@@ -470,12 +470,11 @@ public final class ConfigReader {
 
     private List<Member> alone(NodeId nodeId, String bindAddress, int listenPort) throws ConfigFault {
         // A wildcard address cannot be dialled, so a cluster of one announces the loopback address instead.
-        String host =
-                switch (bindAddress) {
-                    case "0.0.0.0" -> "127.0.0.1";
-                    case "::" -> "::1";
-                    default -> bindAddress;
-                };
+        String host = switch (bindAddress) {
+            case "0.0.0.0" -> "127.0.0.1";
+            case "::" -> "::1";
+            default -> bindAddress;
+        };
         int raftPort = derivedPort(listenPort, RAFT_PORT_OFFSET);
         return List.of(new Member(nodeId, new HostPort(host, listenPort), new HostPort(host, raftPort)));
     }

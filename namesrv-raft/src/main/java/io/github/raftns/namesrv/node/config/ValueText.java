@@ -107,11 +107,9 @@ final class ValueText {
             throw new IllegalArgumentException("begins with ~, which is understood only as ~/; write the full path");
         }
         Path home = inputs.home();
-        if (!home.isAbsolute()) { // the JVM has "?" for a user id without an account, as containers use them
-            return lookUp("HOME")
-                            .orElseThrow(() -> new IllegalArgumentException(
-                                    "begins with ~, but this user has no home directory; write the full path"))
-                    + path.substring(1);
+        if (!home.isAbsolute()) { // the JVM has "?" for a user id that has neither an account nor HOME
+            throw new IllegalArgumentException(
+                    "begins with ~, but this user has no home directory; write the full path");
         }
         return home + path.substring(1);
     }

@@ -100,14 +100,13 @@ final class Values {
             digits++;
         }
         long amount = Long.parseLong(lower.substring(0, digits));
-        Duration duration =
-                switch (lower.substring(digits).trim()) {
-                    case "ms" -> Duration.ofMillis(amount);
-                    case "s" -> Duration.ofSeconds(amount);
-                    case "m" -> Duration.ofMinutes(amount);
-                    case "h" -> Duration.ofHours(amount);
-                    default -> throw new IllegalArgumentException(text);
-                };
+        Duration duration = switch (lower.substring(digits).trim()) {
+            case "ms" -> Duration.ofMillis(amount);
+            case "s" -> Duration.ofSeconds(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            default -> throw new IllegalArgumentException(text);
+        };
         if (duration.compareTo(DURATION_MAX) > 0) {
             throw new IllegalArgumentException(text);
         }
@@ -171,13 +170,12 @@ final class Values {
 
     private static long bytes(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        long unit =
-                switch (lower.isEmpty() ? ' ' : lower.charAt(lower.length() - 1)) {
-                    case 'k' -> 1L << 10;
-                    case 'm' -> 1L << 20;
-                    case 'g' -> 1L << 30;
-                    default -> 1;
-                };
+        long unit = switch (lower.isEmpty() ? ' ' : lower.charAt(lower.length() - 1)) {
+            case 'k' -> 1L << 10;
+            case 'm' -> 1L << 20;
+            case 'g' -> 1L << 30;
+            default -> 1;
+        };
         long amount = Long.parseLong(unit == 1 ? lower : lower.substring(0, lower.length() - 1));
         return Math.multiplyExact(amount, unit);
     }

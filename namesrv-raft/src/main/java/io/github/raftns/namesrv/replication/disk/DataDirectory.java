@@ -199,12 +199,11 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     public synchronized void found(Founding founding) {
         DirectoryIdentity identity =
                 DirectoryIdentity.newIncarnation(founding.clusterId(), options.node(), founding.history());
-        NewContent.Source source =
-                switch (founding.source()) {
-                    case NOTHING -> this::fillFromNothing;
-                    case BACKUP -> this::fillFromBackup;
-                    case OWN_DIRECTORY -> this::fillFromOwnContent;
-                };
+        NewContent.Source source = switch (founding.source()) {
+            case NOTHING -> this::fillFromNothing;
+            case BACKUP -> this::fillFromBackup;
+            case OWN_DIRECTORY -> this::fillFromOwnContent;
+        };
         replace(
                 staged -> NewContent.ofFounder(staged, identity, stores, founding.membership(identity.peer()), source),
                 founding.source() == Founding.Source.OWN_DIRECTORY ? "recovered" : "replaced");
@@ -332,12 +331,11 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     private void replace(Consumer<Layout> content, String reasonIfIntact) {
         requireOpen();
-        String reason =
-                switch (state().condition()) {
-                    case DAMAGED -> "damaged";
-                    case FORMAT_ONE -> "format-1";
-                    case EMPTY, INTACT -> reasonIfIntact;
-                };
+        String reason = switch (state().condition()) {
+            case DAMAGED -> "damaged";
+            case FORMAT_ONE -> "format-1";
+            case EMPTY, INTACT -> reasonIfIntact;
+        };
         replacement.replace(content, reason, Instant.ofEpochMilli(clock.millis()));
         storedHeldByPeers = Map.of();
         inspect();

@@ -101,22 +101,21 @@ final class StoredFields {
     }
 
     private static Object valueOf(FieldDescriptor field, Object value) {
-        if (value instanceof List<?> list) {
-            return list.stream().map(element -> valueOf(field, element)).toList();
-        } else if (value instanceof ValueWire.Registration registration) {
-            return fieldsOfRegistration(registration);
-        } else if (value instanceof Message message) {
-            return fieldsOf(message);
-        } else if (value instanceof ByteString bytes) {
-            return HexFormat.of().formatHex(bytes.toByteArray());
-        } else if (value instanceof EnumValueDescriptor constant) {
-            return constant.getName();
-        }
-        return switch (field.getFullName()) {
-            case "raftns.namesrv.EventRow.kind" -> EventKind.of((Integer) value).label();
-            case "raftns.namesrv.SettingValue.setting" ->
-                ClusterSetting.of((Integer) value).key();
-            default -> value;
+        return switch (value) {
+            case List<?> list ->
+                list.stream().map(element -> valueOf(field, element)).toList();
+            case ValueWire.Registration registration -> fieldsOfRegistration(registration);
+            case Message message -> fieldsOf(message);
+            case ByteString bytes -> HexFormat.of().formatHex(bytes.toByteArray());
+            case EnumValueDescriptor constant -> constant.getName();
+            default ->
+                switch (field.getFullName()) {
+                    case "raftns.namesrv.EventRow.kind" ->
+                        EventKind.of((Integer) value).label();
+                    case "raftns.namesrv.SettingValue.setting" ->
+                        ClusterSetting.of((Integer) value).key();
+                    default -> value;
+                };
         };
     }
 

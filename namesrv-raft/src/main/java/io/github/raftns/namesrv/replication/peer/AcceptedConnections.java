@@ -41,7 +41,7 @@ final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoClos
     /** Closes every connection, and from now on each new one as it comes. */
     @Override
     public void close() {
-        var unused = open.close();
+        var _ = open.close();
     }
 
     private final class Entry extends ChannelInboundHandlerAdapter {

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
@@ -77,6 +76,6 @@ final class FrameLimit extends ChannelInboundHandlerAdapter {
                     seen.bodyBytes() + headerBytes,
                     frameBytesMax);
         }
-        ChannelFuture unused = context.close();
+        var _ = context.close();
     }
 }

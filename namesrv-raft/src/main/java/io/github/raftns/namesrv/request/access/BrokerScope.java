@@ -53,32 +53,34 @@ public record BrokerScope(List<String> clusters, List<String> prefixes, List<Str
 
     /** Returns why the request is out of scope, or empty. The text continues a sentence that names the sender. */
     Optional<String> excess(Request request, Registered registered) {
-        if (request instanceof SequencedRequest sequenced) {
-            return excess(sequenced.write(), registered);
-        } else if (request instanceof RegisterBrokerRequest register) {
-            return excess(register.broker().cluster(), register.broker().name(), registered);
-        } else if (request instanceof UnregisterBrokerRequest unregister) {
-            return excess(unregister.broker().cluster(), unregister.broker().name(), registered);
-        } else if (request instanceof QueryDataVersionRequest query) {
-            return excess(query.broker().cluster(), query.broker().name(), registered);
-        } else if (request instanceof HeartbeatRequest heartbeat) {
-            return excess(heartbeat.cluster(), heartbeat.name(), registered);
-        } else if (request instanceof RegisterTopicRequest topic) {
-            return topic.queues().stream()
-                    .flatMap(queues -> excess(queues.broker(), registered).stream())
-                    .findFirst();
-        } else if (request instanceof DeleteKvRequest delete) {
-            return excessOfMapping(
-                    OuterAddressMapping.Key.split(delete.item().key()).broker());
-        } else if (request instanceof NativeRequest move && move.code() == RequestCode.REPLACE_OUTER_ADDRESS) {
-            try {
-                return excessOfMapping(
-                        ReplaceAddressRequest.parseFrom(move.body().buffer()).getBroker());
-            } catch (InvalidProtocolBufferException unreadable) {
-                return excessOfMapping(""); // if the scope has no limit, the handler reports the bad body
+        return switch (request) {
+            case SequencedRequest sequenced -> excess(sequenced.write(), registered);
+            case RegisterBrokerRequest register ->
+                excess(register.broker().cluster(), register.broker().name(), registered);
+            case UnregisterBrokerRequest unregister ->
+                excess(unregister.broker().cluster(), unregister.broker().name(), registered);
+            case QueryDataVersionRequest query ->
+                excess(query.broker().cluster(), query.broker().name(), registered);
+            case HeartbeatRequest heartbeat -> excess(heartbeat.cluster(), heartbeat.name(), registered);
+            case RegisterTopicRequest topic ->
+                topic.queues().stream()
+                        .flatMap(queues -> excess(queues.broker(), registered).stream())
+                        .findFirst();
+            case DeleteKvRequest delete ->
+                excessOfMapping(
+                        OuterAddressMapping.Key.split(delete.item().key()).broker());
+            case NativeRequest move
+            when move.code() == RequestCode.REPLACE_OUTER_ADDRESS -> {
+                try {
+                    yield excessOfMapping(
+                            ReplaceAddressRequest.parseFrom(move.body().buffer())
+                                    .getBroker());
+                } catch (InvalidProtocolBufferException unreadable) {
+                    yield excessOfMapping(""); // if the scope has no limit, the handler reports the bad body
+                }
             }
-        }
-        return Optional.empty();
+            default -> Optional.empty();
+        };
     }
 
     private Optional<String> excessOfMapping(String broker) {

@@ -18,39 +18,43 @@ public final class LeaderRequestCodec {
     public static byte[] encode(LeaderRequest request) {
         LeaderRequestWire.LeaderRequestEnvelope.Builder envelope =
                 LeaderRequestWire.LeaderRequestEnvelope.newBuilder().setFormat(FORMAT);
-        if (request instanceof LeaderRequest.Register register) {
-            setArrival(envelope, register.arrival());
-            if (register.base() == null) {
-                envelope.setRegister(RegistrationCodec.toWire(register.registration()));
-            } else {
-                envelope.setDifference(LeaderRequestWire.Difference.newBuilder()
-                        .setRegistration(RegistrationCodec.toWire(register.registration()))
-                        .setBase(CommandCodec.toWire(register.base())));
+        switch (request) {
+            case LeaderRequest.Register register -> {
+                setArrival(envelope, register.arrival());
+                if (register.base() == null) {
+                    envelope.setRegister(RegistrationCodec.toWire(register.registration()));
+                } else {
+                    envelope.setDifference(LeaderRequestWire.Difference.newBuilder()
+                            .setRegistration(RegistrationCodec.toWire(register.registration()))
+                            .setBase(CommandCodec.toWire(register.base())));
+                }
             }
-        } else if (request instanceof LeaderRequest.Update update) {
-            setArrival(envelope, update.arrival());
-            envelope.setUpdate(LeaderRequestWire.Update.newBuilder()
-                    .setChanges(RegistrationCodec.toWire(update.changes()))
-                    .setEpoch(update.epoch().index()));
-        } else if (request instanceof LeaderRequest.Offer offer) {
-            envelope.setOffer(LeaderRequestWire.Offer.newBuilder()
-                    .setBrokerName(offer.broker().name().value())
-                    .setBrokerId(offer.broker().id().value())
-                    .setFingerprintHigh(offer.fingerprintHigh())
-                    .setFingerprintLow(offer.fingerprintLow()));
-        } else if (request instanceof LeaderRequest.Confirm confirm) {
-            envelope.setConfirm(LeaderRequestWire.Confirm.newBuilder()
-                    .setBrokerName(confirm.broker().name().value())
-                    .setBrokerId(confirm.broker().id().value())
-                    .setEpoch(confirm.epoch().index()));
-            if (confirm.newConnection()) {
-                envelope.getConfirmBuilder().setNewConnection(true);
+            case LeaderRequest.Update update -> {
+                setArrival(envelope, update.arrival());
+                envelope.setUpdate(LeaderRequestWire.Update.newBuilder()
+                        .setChanges(RegistrationCodec.toWire(update.changes()))
+                        .setEpoch(update.epoch().index()));
             }
-        } else {
-            LeaderRequest.Direct direct = (LeaderRequest.Direct) request;
-            envelope.setDirect(CommandCodec.toWire(direct.command()));
-            if (!direct.requester().isEmpty()) {
-                envelope.setRequester(StrictWire.text(direct.requester()));
+            case LeaderRequest.Offer offer ->
+                envelope.setOffer(LeaderRequestWire.Offer.newBuilder()
+                        .setBrokerName(offer.broker().name().value())
+                        .setBrokerId(offer.broker().id().value())
+                        .setFingerprintHigh(offer.fingerprintHigh())
+                        .setFingerprintLow(offer.fingerprintLow()));
+            case LeaderRequest.Confirm confirm -> {
+                envelope.setConfirm(LeaderRequestWire.Confirm.newBuilder()
+                        .setBrokerName(confirm.broker().name().value())
+                        .setBrokerId(confirm.broker().id().value())
+                        .setEpoch(confirm.epoch().index()));
+                if (confirm.newConnection()) {
+                    envelope.getConfirmBuilder().setNewConnection(true);
+                }
+            }
+            case LeaderRequest.Direct direct -> {
+                envelope.setDirect(CommandCodec.toWire(direct.command()));
+                if (!direct.requester().isEmpty()) {
+                    envelope.setRequester(StrictWire.text(direct.requester()));
+                }
             }
         }
         return envelope.build().toByteArray();

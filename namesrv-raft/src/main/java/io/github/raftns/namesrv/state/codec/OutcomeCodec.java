@@ -17,25 +17,25 @@ public final class OutcomeCodec {
     public static byte[] encode(Outcome outcome) {
         OutcomeWire.OutcomeEnvelope.Builder envelope =
                 OutcomeWire.OutcomeEnvelope.newBuilder().setFormat(FORMAT);
-        if (outcome instanceof Outcome.Applied applied) {
-            envelope.setApplied(OutcomeWire.Applied.newBuilder()
-                    .setIndex(applied.index().value())
-                    .setCount(applied.count()));
-        } else if (outcome instanceof Outcome.Unchanged unchanged) {
-            envelope.setUnchanged(OutcomeWire.Unchanged.newBuilder()
-                    .setIndex(unchanged.index().value()));
-        } else if (outcome instanceof Outcome.Refused refused) {
-            envelope.setRefused(OutcomeWire.Refused.newBuilder()
-                    .setReason(refused.reason().number())
-                    .setDetail(StrictWire.text(refused.detail())));
-        } else if (outcome instanceof Outcome.NotLeader notLeader) {
-            envelope.setNotLeader(OutcomeWire.NotLeader.newBuilder().setLeader(StrictWire.text(notLeader.leader())));
-        } else if (outcome instanceof Outcome.Overloaded overloaded) {
-            envelope.setOverloaded(OutcomeWire.Overloaded.newBuilder().setWhat(StrictWire.text(overloaded.what())));
-        } else {
-            // Unknown is the only remaining type. A new type would fail this cast in the first test that uses it.
-            envelope.setUnknown(
-                    OutcomeWire.Unknown.newBuilder().setWhy(StrictWire.text(((Outcome.Unknown) outcome).why())));
+        switch (outcome) {
+            case Outcome.Applied applied ->
+                envelope.setApplied(OutcomeWire.Applied.newBuilder()
+                        .setIndex(applied.index().value())
+                        .setCount(applied.count()));
+            case Outcome.Unchanged unchanged ->
+                envelope.setUnchanged(OutcomeWire.Unchanged.newBuilder()
+                        .setIndex(unchanged.index().value()));
+            case Outcome.Refused refused ->
+                envelope.setRefused(OutcomeWire.Refused.newBuilder()
+                        .setReason(refused.reason().number())
+                        .setDetail(StrictWire.text(refused.detail())));
+            case Outcome.NotLeader notLeader ->
+                envelope.setNotLeader(
+                        OutcomeWire.NotLeader.newBuilder().setLeader(StrictWire.text(notLeader.leader())));
+            case Outcome.Overloaded overloaded ->
+                envelope.setOverloaded(OutcomeWire.Overloaded.newBuilder().setWhat(StrictWire.text(overloaded.what())));
+            case Outcome.Unknown unknown ->
+                envelope.setUnknown(OutcomeWire.Unknown.newBuilder().setWhy(StrictWire.text(unknown.why())));
         }
         return envelope.build().toByteArray();
     }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * state digest and the {@link Totals} up to date with every write. Owned by the apply thread for the length of one
  * batch; never written to while it is being scanned.
  */
+@SuppressWarnings("ReferenceEquality") // REMOVED is recognized by its identity
 final class RowOverlay implements Reads {
     private static final byte[] REMOVED = new byte[0]; // compared by identity
 

@@ -158,11 +158,10 @@ final class RouteBodies {
 
     /** Returns the whole route, or empty if routes list none of the topic's broker names. */
     Optional<EncodedBody> body(BodyDialect dialect, OuterAddresses mappings) {
-        Optional<EncodedBody> known =
-                switch (dialect) {
-                    case LEGACY -> legacy;
-                    case STANDARD -> standard;
-                };
+        Optional<EncodedBody> known = switch (dialect) {
+            case LEGACY -> legacy;
+            case STANDARD -> standard;
+        };
         return known == null ? encode(dialect, mappings) : known;
     }
 

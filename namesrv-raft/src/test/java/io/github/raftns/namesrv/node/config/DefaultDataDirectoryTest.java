@@ -42,29 +42,33 @@ class DefaultDataDirectoryTest {
 
     @Test
     void aUserWithoutAnAccountGetsItsDirectoryBelowTheVariableHome() throws Exception {
-        NodeConfig config =
-                new Invocation(relativeHome()).variable("HOME", home.toString()).read();
+        NodeConfig config = withoutAccount(home).read();
 
         assertThat(config.dataDirectory()).isEqualTo(home.resolve("namesrv/raftns-1"));
         assertThat(config.warnings()).noneMatch(warning -> warning.contains("raft.dataDir"));
     }
 
     @Test
-    void dataThatIsInTheRelativeHomeStaysInUseWithAWarning() throws Exception {
+    void dataThatAnOlderJavaPutIntoTheWorkingDirectoryStaysInUseWithAWarning() throws Exception {
         Path existing = Files.createDirectories(home.resolve("?/namesrv/raftns-1"));
 
-        NodeConfig config =
-                new Invocation(relativeHome()).variable("HOME", home.toString()).read();
+        NodeConfig config = withoutAccount(home).read();
 
         assertThat(config.dataDirectory()).isEqualTo(existing);
         assertThat(config.warnings()).anyMatch(warning -> warning.contains("set raft.dataDir"));
     }
 
     @Test
+    void dataInTheHomeIsPreferredToThatInTheWorkingDirectory() throws Exception {
+        Files.createDirectories(home.resolve("?/namesrv/raftns-1"));
+        Path existing = Files.createDirectories(home.resolve("namesrv/raftns-1"));
+
+        assertThat(withoutAccount(home).read().dataDirectory()).isEqualTo(existing);
+    }
+
+    @Test
     void aUserWithoutAWritableHomeIsToldToSetTheDirectory() throws Exception {
-        NodeConfig config = new Invocation(relativeHome())
-                .variable("HOME", home.resolve("missing").toString())
-                .read();
+        NodeConfig config = withoutAccount(home.resolve("missing")).read();
 
         assertThat(config.dataDirectory()).isEqualTo(home.resolve("?/namesrv/raftns-1"));
         assertThat(config.warnings()).anyMatch(warning -> warning.contains("set raft.dataDir"));
@@ -85,9 +89,12 @@ class DefaultDataDirectoryTest {
                 .startsWithRaw(home);
     }
 
-    /** Returns a home directory like the one that Java 17 gives a user id without an account. */
-    private Path relativeHome() {
-        return Path.of("").toAbsolutePath().relativize(home.resolve("?"));
+    /** Returns what the JVM reports for a user id without an account, whose working directory is {@code home}. */
+    private Invocation withoutAccount(Path variable) {
+        return new Invocation(variable)
+                .variable("HOME", variable.toString())
+                .property("user.name", "?")
+                .property("user.dir", home.toString());
     }
 
     private String start(String name, String text) throws Exception {

@@ -73,16 +73,15 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
     public void found(Founding founding) {
         Peer founder = new Peer(machine.id, cluster.newId());
         change("founds " + founding.history() + " from " + founding.source() + " as " + founder, () -> {
-            LogEntry source =
-                    switch (founding.source()) {
-                        case NOTHING -> LogEntry.NONE;
-                        case BACKUP -> backup.orElseThrow().state();
-                        case OWN_DIRECTORY ->
-                            cluster.has(PlantedFault.RECOVERY_WITHOUT_THE_LOG_TAIL)
-                                            && !machine.disk.is(DiskState.Condition.FORMAT_ONE)
-                                    ? machine.disk.applied
-                                    : machine.disk.log;
-                    };
+            LogEntry source = switch (founding.source()) {
+                case NOTHING -> LogEntry.NONE;
+                case BACKUP -> backup.orElseThrow().state();
+                case OWN_DIRECTORY ->
+                    cluster.has(PlantedFault.RECOVERY_WITHOUT_THE_LOG_TAIL)
+                                    && !machine.disk.is(DiskState.Condition.FORMAT_ONE)
+                            ? machine.disk.applied
+                            : machine.disk.log;
+            };
             LogEntry first = LogEntry.snapshot(
                     new LogPosition(1, source.index() + Founding.INDEX_GAP),
                     RaftConfiguration.of(Set.of(founder), Set.of()),

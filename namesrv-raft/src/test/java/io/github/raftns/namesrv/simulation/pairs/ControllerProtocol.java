@@ -42,29 +42,28 @@ final class ControllerProtocol {
     static IncomingRequest encode(FailoverRequest request) {
         SortedMap<String, String> fields = names(request.getCluster(), request.getBroker(), request.getId());
         EncodedBody body = EncodedBody.EMPTY;
-        int code =
-                switch (request.getKind()) {
-                    case NEXT_ID -> ControllerCode.GET_NEXT_BROKER_ID;
-                    case READ -> ControllerCode.GET_REPLICA_INFO;
-                    case ASK_FOR_ELECTION -> ControllerCode.ELECT_MASTER;
-                    case CLAIM_ID -> {
-                        fields.put("appliedBrokerId", fields.remove("brokerId"));
-                        fields.put("registerCheckCode", request.getCheckCode());
-                        yield ControllerCode.APPLY_BROKER_ID;
-                    }
-                    case REGISTER -> {
-                        fields.put("brokerAddress", request.getAddress());
-                        yield ControllerCode.REGISTER_BROKER;
-                    }
-                    case CHANGE_SET -> {
-                        fields.put("masterBrokerId", fields.remove("brokerId"));
-                        fields.put("masterEpoch", Integer.toString(request.getMasterEpoch()));
-                        body = EncodedBody.utf8("{\"syncStateSet\":" + request.getIdsList() + ",\"syncStateSetEpoch\":"
-                                + request.getSyncStateSetEpoch() + "}");
-                        yield ControllerCode.ALTER_SYNC_STATE_SET;
-                    }
-                    default -> throw new AssertionError("no broker sends " + request.getKind());
-                };
+        int code = switch (request.getKind()) {
+            case NEXT_ID -> ControllerCode.GET_NEXT_BROKER_ID;
+            case READ -> ControllerCode.GET_REPLICA_INFO;
+            case ASK_FOR_ELECTION -> ControllerCode.ELECT_MASTER;
+            case CLAIM_ID -> {
+                fields.put("appliedBrokerId", fields.remove("brokerId"));
+                fields.put("registerCheckCode", request.getCheckCode());
+                yield ControllerCode.APPLY_BROKER_ID;
+            }
+            case REGISTER -> {
+                fields.put("brokerAddress", request.getAddress());
+                yield ControllerCode.REGISTER_BROKER;
+            }
+            case CHANGE_SET -> {
+                fields.put("masterBrokerId", fields.remove("brokerId"));
+                fields.put("masterEpoch", Integer.toString(request.getMasterEpoch()));
+                body = EncodedBody.utf8("{\"syncStateSet\":" + request.getIdsList() + ",\"syncStateSetEpoch\":"
+                        + request.getSyncStateSetEpoch() + "}");
+                yield ControllerCode.ALTER_SYNC_STATE_SET;
+            }
+            default -> throw new AssertionError("no broker sends " + request.getKind());
+        };
         return new IncomingRequest(code, fields, body);
     }
 
