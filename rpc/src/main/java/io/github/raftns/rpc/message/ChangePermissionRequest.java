@@ -11,9 +11,4 @@ public record ChangePermissionRequest(BrokerName broker, boolean writable) imple
     public ChangePermissionRequest {
         Objects.requireNonNull(broker, "broker");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

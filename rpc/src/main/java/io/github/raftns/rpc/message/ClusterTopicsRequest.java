@@ -8,9 +8,4 @@ public record ClusterTopicsRequest(ClusterName cluster) implements Request {
     public ClusterTopicsRequest {
         Objects.requireNonNull(cluster, "cluster");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -8,9 +8,4 @@ public record DeleteKvRequest(KvKey item) implements WriteRequest {
     public DeleteKvRequest {
         Objects.requireNonNull(item, "item");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -13,9 +13,4 @@ public record DeleteTopicRequest(TopicName topic, ClusterName cluster) implement
     public DeleteTopicRequest {
         Objects.requireNonNull(topic, "topic");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -8,9 +8,4 @@ public record GetKvRequest(KvKey item) implements Request {
     public GetKvRequest {
         Objects.requireNonNull(item, "item");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

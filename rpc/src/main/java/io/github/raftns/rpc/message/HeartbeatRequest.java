@@ -5,9 +5,4 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 
 /** Reports that a broker is alive, without its topic table: {@code HEARTBEAT} (code 904). */
-public record HeartbeatRequest(ClusterName cluster, BrokerName name, BrokerAddress address) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record HeartbeatRequest(ClusterName cluster, BrokerName name, BrokerAddress address) implements Request {}

@@ -5,9 +5,4 @@ package io.github.raftns.rpc.message;
  *
  * @param problem names the field and what was expected; becomes the remark of the error reply
  */
-public record InvalidRequest(int code, String problem) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record InvalidRequest(int code, String problem) implements Request {}

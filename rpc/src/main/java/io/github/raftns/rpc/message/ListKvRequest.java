@@ -8,9 +8,4 @@ public record ListKvRequest(KvNamespace namespace) implements Request {
     public ListKvRequest {
         Objects.requireNonNull(namespace, "namespace");
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -9,11 +9,6 @@ import io.github.raftns.rpc.model.TopicName;
  * @param zone null unless zone mode was asked for with a zone name that is not blank
  */
 public record LookupRouteRequest(TopicName topic, boolean standardJson, String zone) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
     /**
      * Returns whether stock clients look this topic up by themselves, and expect that it may have no route. That holds
      * for {@code TBW102}, from which brokers create topics, and for the retry topic of a consumer group. After "no such

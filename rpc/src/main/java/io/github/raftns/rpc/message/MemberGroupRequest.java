@@ -4,9 +4,4 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 
 /** Asks for the replicas of one broker group: {@code MEMBER_GROUP} (code 901). */
-public record MemberGroupRequest(ClusterName cluster, BrokerName name) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record MemberGroupRequest(ClusterName cluster, BrokerName name) implements Request {}

@@ -40,9 +40,4 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
     public int retainedBytes() {
         return body.length();
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -12,11 +12,6 @@ public record PutKvRequest(KvKey item, KvValue value) implements WriteRequest {
     }
 
     @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
-    @Override
     public int retainedBytes() {
         return value.text().length() * Character.BYTES;
     }

@@ -9,9 +9,4 @@ import io.github.raftns.rpc.model.DataVersion;
  *
  * @param version null when the body is absent
  */
-public record QueryDataVersionRequest(BrokerIdentity broker, DataVersion version) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record QueryDataVersionRequest(BrokerIdentity broker, DataVersion version) implements Request {}

@@ -1,9 +1,4 @@
 package io.github.raftns.rpc.message;
 
 /** Asks for the configuration in effect: {@code READ_CONFIG} (code 319). */
-public record ReadConfigRequest() implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record ReadConfigRequest() implements Request {}

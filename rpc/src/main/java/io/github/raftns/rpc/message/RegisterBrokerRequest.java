@@ -32,9 +32,4 @@ public record RegisterBrokerRequest(
     public int retainedBytes() {
         return HeapBytes.ofText(haServerAddress) + HeapBytes.ofText(zone);
     }
-
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
 }

@@ -21,11 +21,6 @@ public record RegisterTopicRequest(TopicName topic, List<RouteQueues> queues) im
     }
 
     @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
-    @Override
     public int retainedBytes() {
         return queues.stream()
                 .mapToInt(entry -> ENTRY_BYTES + HeapBytes.ofText(entry.broker().value()))

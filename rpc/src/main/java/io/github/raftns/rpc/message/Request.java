@@ -1,8 +1,7 @@
 package io.github.raftns.rpc.message;
 
 /**
- * Represents a decoded request. The interface is sealed, so a {@link RequestVisitor} that misses a kind does not
- * compile.
+ * Represents a decoded request. The interface is sealed, so a switch that misses a kind does not compile.
  *
  * <p>CONTRIBUTING.md lists the steps of adding a request.
  */
@@ -27,9 +26,6 @@ public sealed interface Request
                 NativeRequest,
                 InvalidRequest,
                 UnsupportedRequest {
-    /** Calls the visitor's method for this kind of request. */
-    <R> R accept(RequestVisitor<R> visitor);
-
     /** Returns about how many bytes of heap the request holds while it waits, not counting up to three names. */
     default int retainedBytes() {
         return 0;

@@ -14,11 +14,6 @@ public record SequencedRequest(WriteNumber number, WriteRequest write) implement
     }
 
     @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
-    @Override
     public int retainedBytes() {
         return write.retainedBytes();
     }

@@ -4,9 +4,4 @@ package io.github.raftns.rpc.message;
  * Asks for the system topics: {@code SYSTEM_TOPICS} (code 304). The reply holds all cluster and broker names and the
  * address of one broker.
  */
-public record SystemTopicsRequest() implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record SystemTopicsRequest() implements Request {}

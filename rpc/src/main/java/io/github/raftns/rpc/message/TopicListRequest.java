@@ -1,9 +1,4 @@
 package io.github.raftns.rpc.message;
 
 /** Asks for the names of all topics: {@code ALL_TOPICS} (code 206). */
-public record TopicListRequest() implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record TopicListRequest() implements Request {}

@@ -11,11 +11,6 @@ public record UnitTopicsRequest(Kind kind) implements Request {
         Objects.requireNonNull(kind, "kind");
     }
 
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
     public enum Kind {
         /** {@code UNIT_TOPICS} (code 311): unit topics. */
         UNIT_TOPICS,

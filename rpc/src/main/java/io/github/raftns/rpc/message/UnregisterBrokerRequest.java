@@ -3,9 +3,4 @@ package io.github.raftns.rpc.message;
 import io.github.raftns.rpc.model.BrokerIdentity;
 
 /** Unregisters a broker that is shutting down: {@code UNREGISTER_BROKER} (code 104). */
-public record UnregisterBrokerRequest(BrokerIdentity broker) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record UnregisterBrokerRequest(BrokerIdentity broker) implements Request {}

@@ -1,9 +1,4 @@
 package io.github.raftns.rpc.message;
 
 /** Stands for a request whose code this server does not serve. */
-public record UnsupportedRequest(int code) implements Request {
-    @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-}
+public record UnsupportedRequest(int code) implements Request {}

@@ -17,11 +17,6 @@ public record UpdateConfigRequest(SortedMap<String, String> properties) implemen
     }
 
     @Override
-    public <R> R accept(RequestVisitor<R> visitor) {
-        return visitor.on(this);
-    }
-
-    @Override
     public int retainedBytes() {
         return properties.entrySet().stream()
                 .mapToInt(item ->

@@ -33,8 +33,8 @@ import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.ReadConfigRequest;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RegisterTopicRequest;
+import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
-import io.github.raftns.rpc.message.RequestVisitor;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.SequencedRequest;
@@ -144,7 +144,7 @@ public final class RequestRouter implements RequestHandler {
             contacts.requested(broker, call.peer().connectionId(), call.request() instanceof UnregisterBrokerRequest);
         }
         if (broker == null || provisional.isEmpty() || !provisional.get().answer(context, call.request(), broker)) {
-            call.request().accept(new Dispatch(context));
+            dispatch(context, call.request());
         }
         // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
         // Under an enforced policy only a broker's own requests count, or lookups would keep a revoked broker routed.
@@ -192,184 +192,85 @@ public final class RequestRouter implements RequestHandler {
         provisional.ifPresent(requests -> requests.closed(peer, ending));
     }
 
-    /** Has one method for each kind of request, which calls its handler. */
-    private final class Dispatch implements RequestVisitor<Void> {
-        private final RequestContext context;
-
-        Dispatch(RequestContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public Void on(RegisterBrokerRequest request) {
-            handlers.registerBroker().handle(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(UnregisterBrokerRequest request) {
-            reads.whenEpochApplied(context, () -> handlers.unregisterBroker().handle(context, request));
-            return null;
-        }
-
-        @Override
-        @SuppressWarnings("IllegalCatch") // on any error code a stock producer creates the topic on default brokers
-        public Void on(LookupRouteRequest request) {
-            if (context.header().extended()) {
-                reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
-                return null;
+    private void dispatch(RequestContext context, Request any) {
+        switch (any) {
+            case LookupRouteRequest request -> lookUp(context, request);
+            case RegisterBrokerRequest request -> handlers.registerBroker().handle(context, request);
+            case UnregisterBrokerRequest request ->
+                reads.whenEpochApplied(
+                        context, () -> handlers.unregisterBroker().handle(context, request));
+            case ClusterInfoRequest _ ->
+                reads.whenFresh(context, () -> handlers.listings().clusterInfo(context));
+            case TopicListRequest _ ->
+                reads.whenFresh(context, () -> handlers.listings().topicList(context));
+            case QueryDataVersionRequest request ->
+                reads.whenEpochApplied(
+                        context, () -> handlers.queryDataVersion().handle(context, request));
+            case MemberGroupRequest request ->
+                reads.whenFresh(context, () -> handlers.memberGroups().handle(context, request));
+            case HeartbeatRequest request ->
+                reads.whenEpochApplied(context, () -> handlers.heartbeat().handle(context, request));
+            case NativeRequest request -> dispatchNative(context, request);
+            case PutKvRequest request -> handlers.kv().put(context, request);
+            case GetKvRequest request ->
+                reads.whenFresh(context, () -> handlers.kv().get(context, request));
+            case DeleteKvRequest request -> handlers.kv().delete(context, request);
+            case ListKvRequest request ->
+                reads.whenFresh(context, () -> handlers.kv().list(context, request));
+            case ChangePermissionRequest request -> handlers.permissions().handle(context, request);
+            case DeleteTopicRequest request -> handlers.topics().delete(context, request);
+            case RegisterTopicRequest request -> handlers.topics().put(context, request);
+            case SequencedRequest request -> {
+                context.joinSession(request.number());
+                dispatch(context, request.write());
             }
-            try {
-                handlers.lookupRoute().handle(context, request);
-            } catch (RuntimeException fault) {
-                LOG.error("event=lookup-failed topic={}", Printable.field(request.topic()), fault);
-                context.closeInstead();
-            }
-            return null;
+            case ClusterTopicsRequest request ->
+                reads.whenFresh(context, () -> handlers.listings().clusterTopics(context, request));
+            case SystemTopicsRequest _ ->
+                reads.whenFresh(context, () -> handlers.listings().systemTopics(context));
+            case UnitTopicsRequest request ->
+                reads.whenFresh(context, () -> handlers.listings().unitTopics(context, request));
+            case UpdateConfigRequest request -> handlers.config().update(context, request);
+            case ReadConfigRequest _ -> handlers.config().read(context);
+            case InvalidRequest request ->
+                context.reply(
+                        context.header().extended()
+                                ? Response.error(ResponseCode.SYSTEM_ERROR, request.problem())
+                                : FrameworkReplies.invalid(request));
+            case UnsupportedRequest request -> handlers.unsupported().handle(context, request);
         }
+    }
 
-        @Override
-        public Void on(ClusterInfoRequest request) {
-            reads.whenFresh(context, () -> handlers.listings().clusterInfo(context));
-            return null;
+    @SuppressWarnings("IllegalCatch") // on any error code a stock producer creates the topic on default brokers
+    private void lookUp(RequestContext context, LookupRouteRequest request) {
+        if (context.header().extended()) {
+            reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
+            return;
         }
-
-        @Override
-        public Void on(TopicListRequest request) {
-            reads.whenFresh(context, () -> handlers.listings().topicList(context));
-            return null;
+        try {
+            handlers.lookupRoute().handle(context, request);
+        } catch (RuntimeException fault) {
+            LOG.error("event=lookup-failed topic={}", Printable.field(request.topic()), fault);
+            context.closeInstead();
         }
+    }
 
-        @Override
-        public Void on(QueryDataVersionRequest request) {
-            reads.whenEpochApplied(context, () -> handlers.queryDataVersion().handle(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(MemberGroupRequest request) {
-            reads.whenFresh(context, () -> handlers.memberGroups().handle(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(HeartbeatRequest request) {
-            reads.whenEpochApplied(context, () -> handlers.heartbeat().handle(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(NativeRequest request) {
-            switch (request.code()) {
-                case RequestCode.LOOKUP_TOPICS ->
-                    reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
-                case RequestCode.REPLACE_OUTER_ADDRESS ->
-                    reads.whenLatest(context, () -> handlers.nativeCodes().handle(context, request));
-                case RequestCode.DIGEST_AT,
-                        RequestCode.BROKER_TABLE,
-                        RequestCode.RECOUNT,
-                        RequestCode.RECOUNT_BUCKET,
-                        RequestCode.EXPLAIN_TOPIC,
-                        RequestCode.LIST_EVENTS,
-                        RequestCode.KV_NAMESPACES ->
-                    reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
-                // The other codes never wait. For example, a client asks for the status to learn how fresh the node is.
-                default -> handlers.nativeCodes().handle(context, request);
-            }
-            return null;
-        }
-
-        @Override
-        public Void on(PutKvRequest request) {
-            handlers.kv().put(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(GetKvRequest request) {
-            reads.whenFresh(context, () -> handlers.kv().get(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(DeleteKvRequest request) {
-            handlers.kv().delete(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(ListKvRequest request) {
-            reads.whenFresh(context, () -> handlers.kv().list(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(ChangePermissionRequest request) {
-            handlers.permissions().handle(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(DeleteTopicRequest request) {
-            handlers.topics().delete(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(RegisterTopicRequest request) {
-            handlers.topics().put(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(SequencedRequest request) {
-            context.joinSession(request.number());
-            return request.write().accept(this);
-        }
-
-        @Override
-        public Void on(ClusterTopicsRequest request) {
-            reads.whenFresh(context, () -> handlers.listings().clusterTopics(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(SystemTopicsRequest request) {
-            reads.whenFresh(context, () -> handlers.listings().systemTopics(context));
-            return null;
-        }
-
-        @Override
-        public Void on(UnitTopicsRequest request) {
-            reads.whenFresh(context, () -> handlers.listings().unitTopics(context, request));
-            return null;
-        }
-
-        @Override
-        public Void on(UpdateConfigRequest request) {
-            handlers.config().update(context, request);
-            return null;
-        }
-
-        @Override
-        public Void on(ReadConfigRequest request) {
-            handlers.config().read(context);
-            return null;
-        }
-
-        @Override
-        public Void on(InvalidRequest request) {
-            context.reply(
-                    context.header().extended()
-                            ? Response.error(ResponseCode.SYSTEM_ERROR, request.problem())
-                            : FrameworkReplies.invalid(request));
-            return null;
-        }
-
-        @Override
-        public Void on(UnsupportedRequest request) {
-            handlers.unsupported().handle(context, request);
-            return null;
+    private void dispatchNative(RequestContext context, NativeRequest request) {
+        switch (request.code()) {
+            case RequestCode.LOOKUP_TOPICS ->
+                reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
+            case RequestCode.REPLACE_OUTER_ADDRESS ->
+                reads.whenLatest(context, () -> handlers.nativeCodes().handle(context, request));
+            case RequestCode.DIGEST_AT,
+                    RequestCode.BROKER_TABLE,
+                    RequestCode.RECOUNT,
+                    RequestCode.RECOUNT_BUCKET,
+                    RequestCode.EXPLAIN_TOPIC,
+                    RequestCode.LIST_EVENTS,
+                    RequestCode.KV_NAMESPACES ->
+                reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
+            // The other codes never wait. For example, a client asks for the status to learn how fresh the node is.
+            default -> handlers.nativeCodes().handle(context, request);
         }
     }
 }

@@ -9,7 +9,6 @@ import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
-import io.github.raftns.namesrv.state.command.CommandHandler;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
@@ -60,8 +59,6 @@ public final class CommandCodec {
     /** The format this release reads and writes. */
     public static final int FORMAT = 1;
 
-    private static final CommandHandler<CommandWire.CommandEnvelope> TO_WIRE = new ToWire();
-
     private CommandCodec() {}
 
     /**
@@ -91,8 +88,188 @@ public final class CommandCodec {
         }
     }
 
-    static CommandWire.CommandEnvelope toWire(Command command) {
-        return command.accept(TO_WIRE);
+    static CommandWire.CommandEnvelope toWire(Command any) {
+        CommandWire.CommandEnvelope.Builder envelope =
+                CommandWire.CommandEnvelope.newBuilder().setFormat(FORMAT);
+        switch (any) {
+            case RegisterBroker command -> envelope.setRegisterBroker(fieldsOf(command));
+            case UnregisterBroker command -> envelope.setUnregisterBroker(fieldsOf(command));
+            case ExpireBroker command -> envelope.setExpireBroker(fieldsOf(command));
+            case FenceBroker command -> envelope.setFenceBroker(fieldsOf(command));
+            case UnfenceBroker command ->
+                envelope.setUnfenceBroker(CommandWire.UnfenceBroker.newBuilder()
+                        .setName(StrictWire.text(command.broker().name().value()))
+                        .setId(command.broker().id().value())
+                        .setEpoch(command.epoch().index())
+                        .setTerm(command.term().number()));
+            case DeleteTopic command -> envelope.setDeleteTopic(fieldsOf(command));
+            case ChangePermission command -> envelope.setChangePermission(fieldsOf(command));
+            case ChangeFailoverGroup command ->
+                envelope.setChangeFailoverGroup(CommandWire.ChangeFailoverGroup.newBuilder()
+                        .setNext(FailoverGroupCodec.toWire(command.next()))
+                        .setEvent(command.event().number())
+                        .setTerm(command.term().number()));
+            case PurgeRows command ->
+                envelope.setPurgeRows(CommandWire.PurgeRows.newBuilder()
+                        .setBroker(command.broker().value())
+                        .setFailoverGroup(command.kind() == PurgeRows.Kind.FAILOVER_GROUP)
+                        .setRevision(command.revision()));
+            case ChangeMembership command -> envelope.setChangeMembership(MembershipCodec.toWire(command.next()));
+            case MarkState _ -> envelope.setMarkState(CommandWire.MarkState.getDefaultInstance());
+            case PutKv command ->
+                envelope.setPutKv(CommandWire.PutKv.newBuilder()
+                        .setNamespace(StrictWire.text(command.item().namespace().value()))
+                        .setKey(StrictWire.text(command.item().key()))
+                        .setValue(StrictWire.text(command.value().text())));
+            case DeleteKv command ->
+                envelope.setDeleteKv(CommandWire.DeleteKv.newBuilder()
+                        .setNamespace(StrictWire.text(command.item().namespace().value()))
+                        .setKey(StrictWire.text(command.item().key())));
+            case ReplaceKv command -> envelope.setReplaceKv(fieldsOf(command));
+            case PutTopic command -> envelope.setPutTopic(fieldsOf(command));
+            case DropTopics command -> envelope.setDropTopics(fieldsOf(command));
+            case ChangeSettings command -> envelope.setChangeSettings(fieldsOf(command));
+            case OpenSession _ -> envelope.setOpenSession(CommandWire.OpenSession.getDefaultInstance());
+            case CloseSession command ->
+                envelope.setCloseSession(CommandWire.CloseSession.newBuilder()
+                        .setSession(command.session().index()));
+            case EvictSession command ->
+                envelope.setEvictSession(CommandWire.EvictSession.newBuilder()
+                        .setSession(command.session().index())
+                        .setUsed(command.used().value())
+                        .setTerm(command.term().number()));
+            case SequencedWrite command ->
+                envelope.setSequencedWrite(CommandWire.SequencedWrite.newBuilder()
+                        .setSession(command.number().session().index())
+                        .setSequence(command.number().sequence())
+                        .setLowest(command.number().lowest())
+                        .setWrite(toWire(command.write())));
+        }
+        return envelope.build();
+    }
+
+    private static CommandWire.RegisterBroker.Builder fieldsOf(RegisterBroker command) {
+        CommandWire.RegisterBroker.Builder wire = CommandWire.RegisterBroker.newBuilder()
+                .setRegistration(RegistrationCodec.toWire(command.registration()))
+                .setComplete(command.complete())
+                .setLeaderTimeMillis(command.leaderTimeMillis());
+        if (command.base() != null) {
+            wire.setBase(toWire(command.base()));
+        }
+        if (command.process().isNew()) {
+            wire.setNewProcess(command.process().number());
+        }
+        if (!command.endedDeletions().equals(LogIndex.NONE)) {
+            wire.setEndedDeletions(command.endedDeletions().value());
+        }
+        if (command.sentAfter() != null) {
+            wire.setSentAfter(toWire(command.sentAfter()));
+        }
+        return wire;
+    }
+
+    private static CommandWire.UnregisterBroker.Builder fieldsOf(UnregisterBroker command) {
+        CommandWire.UnregisterBroker.Builder wire = CommandWire.UnregisterBroker.newBuilder()
+                .setBroker(ValueCodec.toWire(command.broker()))
+                .setEpoch(command.epoch().index());
+        if (command.recorded()) {
+            wire.setRecorded(true);
+        }
+        if (command.timestamp() != null) {
+            wire.setTimestamp(command.timestamp());
+        }
+        return wire;
+    }
+
+    private static CommandWire.ExpireBroker.Builder fieldsOf(ExpireBroker command) {
+        CommandWire.ExpireBroker.Builder wire = CommandWire.ExpireBroker.newBuilder()
+                .setName(StrictWire.text(command.broker().name().value()))
+                .setId(command.broker().id().value())
+                .setEpoch(command.epoch().index())
+                .setTerm(command.term().number());
+        if (command.expectedVersion() != null) {
+            wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
+        }
+        return wire;
+    }
+
+    private static CommandWire.FenceBroker.Builder fieldsOf(FenceBroker command) {
+        CommandWire.FenceBroker.Builder wire = CommandWire.FenceBroker.newBuilder()
+                .setName(StrictWire.text(command.broker().name().value()))
+                .setId(command.broker().id().value())
+                .setEpoch(command.epoch().index())
+                .setTerm(command.term().number())
+                .setCause(command.cause().number())
+                .setLeaderTimeMillis(command.leaderTimeMillis());
+        if (command.expectedVersion() != null) {
+            wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
+        }
+        return wire;
+    }
+
+    private static CommandWire.DeleteTopic.Builder fieldsOf(DeleteTopic command) {
+        CommandWire.DeleteTopic.Builder wire = CommandWire.DeleteTopic.newBuilder()
+                .setTopic(StrictWire.text(command.topic().value()));
+        if (command.cluster() != null) {
+            wire.setCluster(StrictWire.text(command.cluster().value()));
+        }
+        return wire;
+    }
+
+    private static CommandWire.ChangePermission.Builder fieldsOf(ChangePermission command) {
+        CommandWire.ChangePermission.Builder wire = CommandWire.ChangePermission.newBuilder()
+                .setBroker(StrictWire.text(command.broker().value()))
+                .setWritable(command.writable())
+                .setLeaderTimeMillis(command.leaderTimeMillis());
+        if (command.drain()) {
+            wire.setDrain(true);
+        }
+        return wire;
+    }
+
+    private static CommandWire.ReplaceKv.Builder fieldsOf(ReplaceKv command) {
+        CommandWire.ReplaceKv.Builder wire =
+                CommandWire.ReplaceKv.newBuilder().setPut(toWire(command.put()).getPutKv());
+        command.replaced()
+                .forEach((key, value) -> wire.addReplaced(CommandWire.ReplacedItem.newBuilder()
+                        .setKey(StrictWire.text(key))
+                        .setValue(StrictWire.text(value.text()))));
+        return wire;
+    }
+
+    private static CommandWire.PutTopic.Builder fieldsOf(PutTopic command) {
+        CommandWire.PutTopic.Builder wire = CommandWire.PutTopic.newBuilder()
+                .setTopic(StrictWire.text(command.topic().value()));
+        command.queues()
+                .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
+                        .setBroker(StrictWire.text(broker.value()))
+                        .setSettings(ValueCodec.toWire(config))));
+        if (command.pinned()) {
+            wire.setMarked(true);
+        }
+        return wire;
+    }
+
+    private static CommandWire.DropTopics.Builder fieldsOf(DropTopics command) {
+        CommandWire.DropTopics.Builder wire = CommandWire.DropTopics.newBuilder()
+                .setName(StrictWire.text(command.broker().name().value()))
+                .setId(command.broker().id().value())
+                .setBase(toWire(command.base()));
+        command.topics().forEach(topic -> wire.addTopics(StrictWire.text(topic.value())));
+        if (command.complete()) {
+            wire.setComplete(true);
+        }
+        return wire;
+    }
+
+    private static CommandWire.ChangeSettings.Builder fieldsOf(ChangeSettings command) {
+        CommandWire.ChangeSettings.Builder wire =
+                CommandWire.ChangeSettings.newBuilder().setInitial(command.initial());
+        command.values()
+                .forEach((setting, on) -> wire.addValues(CommandWire.SettingValue.newBuilder()
+                        .setSetting(setting.number())
+                        .setOn(on)));
+        return wire;
     }
 
     /** @throws IllegalArgumentException from the constructors of the value types */
@@ -376,247 +553,5 @@ public final class CommandCodec {
             throw new CommandFormatException(where + " is not ascending");
         }
         map.put(key, value);
-    }
-
-    private static final class ToWire implements CommandHandler<CommandWire.CommandEnvelope> {
-        @Override
-        public CommandWire.CommandEnvelope on(RegisterBroker command) {
-            CommandWire.RegisterBroker.Builder wire = CommandWire.RegisterBroker.newBuilder()
-                    .setRegistration(RegistrationCodec.toWire(command.registration()))
-                    .setComplete(command.complete())
-                    .setLeaderTimeMillis(command.leaderTimeMillis());
-            if (command.base() != null) {
-                wire.setBase(toWire(command.base()));
-            }
-            if (command.process().isNew()) {
-                wire.setNewProcess(command.process().number());
-            }
-            if (!command.endedDeletions().equals(LogIndex.NONE)) {
-                wire.setEndedDeletions(command.endedDeletions().value());
-            }
-            if (command.sentAfter() != null) {
-                wire.setSentAfter(toWire(command.sentAfter()));
-            }
-            return envelope().setRegisterBroker(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(UnregisterBroker command) {
-            CommandWire.UnregisterBroker.Builder wire = CommandWire.UnregisterBroker.newBuilder()
-                    .setBroker(ValueCodec.toWire(command.broker()))
-                    .setEpoch(command.epoch().index());
-            if (command.recorded()) {
-                wire.setRecorded(true);
-            }
-            if (command.timestamp() != null) {
-                wire.setTimestamp(command.timestamp());
-            }
-            return envelope().setUnregisterBroker(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ExpireBroker command) {
-            CommandWire.ExpireBroker.Builder wire = CommandWire.ExpireBroker.newBuilder()
-                    .setName(StrictWire.text(command.broker().name().value()))
-                    .setId(command.broker().id().value())
-                    .setEpoch(command.epoch().index())
-                    .setTerm(command.term().number());
-            if (command.expectedVersion() != null) {
-                wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
-            }
-            return envelope().setExpireBroker(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(FenceBroker command) {
-            CommandWire.FenceBroker.Builder wire = CommandWire.FenceBroker.newBuilder()
-                    .setName(StrictWire.text(command.broker().name().value()))
-                    .setId(command.broker().id().value())
-                    .setEpoch(command.epoch().index())
-                    .setTerm(command.term().number())
-                    .setCause(command.cause().number())
-                    .setLeaderTimeMillis(command.leaderTimeMillis());
-            if (command.expectedVersion() != null) {
-                wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
-            }
-            return envelope().setFenceBroker(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(UnfenceBroker command) {
-            return envelope()
-                    .setUnfenceBroker(CommandWire.UnfenceBroker.newBuilder()
-                            .setName(StrictWire.text(command.broker().name().value()))
-                            .setId(command.broker().id().value())
-                            .setEpoch(command.epoch().index())
-                            .setTerm(command.term().number()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(DeleteTopic command) {
-            CommandWire.DeleteTopic.Builder wire = CommandWire.DeleteTopic.newBuilder()
-                    .setTopic(StrictWire.text(command.topic().value()));
-            if (command.cluster() != null) {
-                wire.setCluster(StrictWire.text(command.cluster().value()));
-            }
-            return envelope().setDeleteTopic(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ChangePermission command) {
-            CommandWire.ChangePermission.Builder wire = CommandWire.ChangePermission.newBuilder()
-                    .setBroker(StrictWire.text(command.broker().value()))
-                    .setWritable(command.writable())
-                    .setLeaderTimeMillis(command.leaderTimeMillis());
-            if (command.drain()) {
-                wire.setDrain(true);
-            }
-            return envelope().setChangePermission(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ChangeFailoverGroup command) {
-            return envelope()
-                    .setChangeFailoverGroup(CommandWire.ChangeFailoverGroup.newBuilder()
-                            .setNext(FailoverGroupCodec.toWire(command.next()))
-                            .setEvent(command.event().number())
-                            .setTerm(command.term().number()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(PurgeRows command) {
-            return envelope()
-                    .setPurgeRows(CommandWire.PurgeRows.newBuilder()
-                            .setBroker(command.broker().value())
-                            .setFailoverGroup(command.kind() == PurgeRows.Kind.FAILOVER_GROUP)
-                            .setRevision(command.revision()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ChangeMembership command) {
-            return envelope()
-                    .setChangeMembership(MembershipCodec.toWire(command.next()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(MarkState command) {
-            return envelope()
-                    .setMarkState(CommandWire.MarkState.getDefaultInstance())
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(PutKv command) {
-            return envelope()
-                    .setPutKv(CommandWire.PutKv.newBuilder()
-                            .setNamespace(
-                                    StrictWire.text(command.item().namespace().value()))
-                            .setKey(StrictWire.text(command.item().key()))
-                            .setValue(StrictWire.text(command.value().text())))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(DeleteKv command) {
-            return envelope()
-                    .setDeleteKv(CommandWire.DeleteKv.newBuilder()
-                            .setNamespace(
-                                    StrictWire.text(command.item().namespace().value()))
-                            .setKey(StrictWire.text(command.item().key())))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ReplaceKv command) {
-            CommandWire.ReplaceKv.Builder wire =
-                    CommandWire.ReplaceKv.newBuilder().setPut(on(command.put()).getPutKv());
-            command.replaced()
-                    .forEach((key, value) -> wire.addReplaced(CommandWire.ReplacedItem.newBuilder()
-                            .setKey(StrictWire.text(key))
-                            .setValue(StrictWire.text(value.text()))));
-            return envelope().setReplaceKv(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(PutTopic command) {
-            CommandWire.PutTopic.Builder wire = CommandWire.PutTopic.newBuilder()
-                    .setTopic(StrictWire.text(command.topic().value()));
-            command.queues()
-                    .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
-                            .setBroker(StrictWire.text(broker.value()))
-                            .setSettings(ValueCodec.toWire(config))));
-            if (command.pinned()) {
-                wire.setMarked(true);
-            }
-            return envelope().setPutTopic(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(DropTopics command) {
-            CommandWire.DropTopics.Builder wire = CommandWire.DropTopics.newBuilder()
-                    .setName(StrictWire.text(command.broker().name().value()))
-                    .setId(command.broker().id().value())
-                    .setBase(toWire(command.base()));
-            command.topics().forEach(topic -> wire.addTopics(StrictWire.text(topic.value())));
-            if (command.complete()) {
-                wire.setComplete(true);
-            }
-            return envelope().setDropTopics(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(ChangeSettings command) {
-            CommandWire.ChangeSettings.Builder wire =
-                    CommandWire.ChangeSettings.newBuilder().setInitial(command.initial());
-            command.values()
-                    .forEach((setting, on) -> wire.addValues(CommandWire.SettingValue.newBuilder()
-                            .setSetting(setting.number())
-                            .setOn(on)));
-            return envelope().setChangeSettings(wire).build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(OpenSession command) {
-            return envelope()
-                    .setOpenSession(CommandWire.OpenSession.getDefaultInstance())
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(CloseSession command) {
-            return envelope()
-                    .setCloseSession(CommandWire.CloseSession.newBuilder()
-                            .setSession(command.session().index()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(EvictSession command) {
-            return envelope()
-                    .setEvictSession(CommandWire.EvictSession.newBuilder()
-                            .setSession(command.session().index())
-                            .setUsed(command.used().value())
-                            .setTerm(command.term().number()))
-                    .build();
-        }
-
-        @Override
-        public CommandWire.CommandEnvelope on(SequencedWrite command) {
-            return envelope()
-                    .setSequencedWrite(CommandWire.SequencedWrite.newBuilder()
-                            .setSession(command.number().session().index())
-                            .setSequence(command.number().sequence())
-                            .setLowest(command.number().lowest())
-                            .setWrite(command.write().accept(this)))
-                    .build();
-        }
-
-        private static CommandWire.CommandEnvelope.Builder envelope() {
-            return CommandWire.CommandEnvelope.newBuilder().setFormat(FORMAT);
-        }
     }
 }

@@ -17,11 +17,6 @@ public record ChangeFailoverGroup(FailoverGroup next, EventKind event, Term term
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return FailoverGroup.FEATURE_LEVEL;
     }

@@ -31,11 +31,6 @@ public record ChangePermission(BrokerName broker, boolean writable, long leaderT
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -21,11 +21,6 @@ public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean 
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return values.keySet().stream().mapToInt(ClusterSetting::level).max().orElse(Membership.FIRST_FEATURE_LEVEL);
     }

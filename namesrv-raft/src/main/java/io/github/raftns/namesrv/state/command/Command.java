@@ -23,6 +23,4 @@ public sealed interface Command extends FeatureGated
                 PurgeRows,
                 OpenSession,
                 CloseSession,
-                EvictSession {
-    <R> R accept(CommandHandler<R> handler);
-}
+                EvictSession {}

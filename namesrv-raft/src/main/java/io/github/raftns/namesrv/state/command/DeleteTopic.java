@@ -17,11 +17,6 @@ public record DeleteTopic(TopicName topic, ClusterName cluster) implements Write
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -40,11 +40,6 @@ public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics, bo
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

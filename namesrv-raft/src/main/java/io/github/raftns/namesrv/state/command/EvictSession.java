@@ -20,11 +20,6 @@ public record EvictSession(SessionId session, LogIndex used, Term term) implemen
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -28,11 +28,6 @@ public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -35,11 +35,6 @@ public record FenceBroker(
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -8,11 +8,6 @@ import io.github.raftns.namesrv.state.cluster.Membership;
  */
 public record MarkState() implements Command {
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -5,11 +5,6 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 /** Opens a session for writes that are to be applied once; the index of its entry names it. */
 public record OpenSession() implements Command {
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -23,11 +23,6 @@ public record PurgeRows(BrokerName broker, Kind kind, long revision) implements 
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.THIRD_FEATURE_LEVEL;
     }

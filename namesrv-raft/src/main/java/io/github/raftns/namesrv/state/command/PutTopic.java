@@ -48,11 +48,6 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return pinned ? Membership.SECOND_FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }

@@ -51,11 +51,6 @@ public record RegisterBroker(
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return levelOf(registration);
     }

@@ -26,11 +26,6 @@ public record ReplaceKv(PutKv put, SortedMap<String, KvValue> replaced) implemen
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIFTH_FEATURE_LEVEL;
     }

@@ -16,11 +16,6 @@ public record SequencedWrite(WriteNumber number, Write write) implements Command
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return write.requiredLevel();
     }

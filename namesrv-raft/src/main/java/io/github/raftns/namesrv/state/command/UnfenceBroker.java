@@ -21,11 +21,6 @@ public record UnfenceBroker(BrokerKey broker, Epoch epoch, Term term) implements
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

@@ -38,11 +38,6 @@ public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recor
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public int requiredLevel() {
         return Membership.FIRST_FEATURE_LEVEL;
     }

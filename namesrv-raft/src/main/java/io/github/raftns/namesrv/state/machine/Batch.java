@@ -59,7 +59,7 @@ public final class Batch {
         phase = Phase.APPLYING; // stays so when this throws
         Entry entry = new Entry(index, term, rows, changes, new ArrayList<>());
         int earlierChanges = changes.size();
-        Outcome outcome = content.command().accept(new CommandApplier(entry));
+        Outcome outcome = CommandApplier.apply(entry, content.command());
         List<RouteChange> own = changes.subList(earlierChanges, changes.size());
         for (RouteChange change : own) {
             if (change instanceof RouteChange.TopicsReplaced topics) {

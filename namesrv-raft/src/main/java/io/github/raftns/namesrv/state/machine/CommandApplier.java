@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
-import io.github.raftns.namesrv.state.command.CommandHandler;
+import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
@@ -23,121 +23,38 @@ import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
-import java.util.Objects;
 
-/** Dispatches each command to the class that applies it. Made by {@link Batch} for one entry. */
-final class CommandApplier implements CommandHandler<Outcome> {
-    private final Entry entry;
+/** Dispatches each command to the class that applies it. */
+final class CommandApplier {
+    private CommandApplier() {}
 
-    CommandApplier(Entry entry) {
-        this.entry = Objects.requireNonNull(entry, "entry");
-    }
-
-    @Override
-    public Outcome on(RegisterBroker command) {
-        return BrokerRegistry.register(entry, command);
-    }
-
-    @Override
-    public Outcome on(UnregisterBroker command) {
-        return BrokerRegistry.unregister(entry, command);
-    }
-
-    @Override
-    public Outcome on(ExpireBroker command) {
-        return BrokerRegistry.expire(entry, command);
-    }
-
-    @Override
-    public Outcome on(FenceBroker command) {
-        return Fences.set(entry, command);
-    }
-
-    @Override
-    public Outcome on(UnfenceBroker command) {
-        return Fences.lift(entry, command);
-    }
-
-    @Override
-    public Outcome on(DeleteTopic command) {
-        return TopicDeletion.delete(entry, command);
-    }
-
-    @Override
-    public Outcome on(ChangePermission command) {
-        return PermissionMasks.change(entry, command);
-    }
-
-    @Override
-    public Outcome on(MarkState command) {
-        return entry.applied(0);
-    }
-
-    @Override
-    public Outcome on(ChangeMembership command) {
-        return MembershipRows.change(entry, command);
-    }
-
-    @Override
-    public Outcome on(PutKv command) {
-        return KvRows.put(entry, command);
-    }
-
-    @Override
-    public Outcome on(DeleteKv command) {
-        return KvRows.delete(entry, command);
-    }
-
-    @Override
-    public Outcome on(ReplaceKv command) {
-        return KvRows.replace(entry, command);
-    }
-
-    @Override
-    public Outcome on(PutTopic command) {
-        return TopicPlacement.put(entry, command);
-    }
-
-    @Override
-    public Outcome on(DropTopics command) {
-        return TopicPlacement.drop(entry, command);
-    }
-
-    @Override
-    public Outcome on(ChangeSettings command) {
-        return SettingRows.change(entry, command);
-    }
-
-    @Override
-    public Outcome on(OpenSession command) {
-        return SessionRows.open(entry);
-    }
-
-    @Override
-    public Outcome on(CloseSession command) {
-        return SessionRows.close(entry, command);
-    }
-
-    @Override
-    public Outcome on(EvictSession command) {
-        return SessionRows.evict(entry, command);
-    }
-
-    @Override
-    public Outcome on(SequencedWrite command) {
-        return SessionRows.write(entry, command, this);
-    }
-
-    @Override
-    public Outcome on(ChangeFailoverGroup command) {
-        return FailoverRows.change(entry, command);
-    }
-
-    @Override
-    public Outcome on(PurgeRows command) {
-        return switch (command.kind()) {
-            case TOMBSTONES -> BrokerRegistry.purge(entry, command);
-            case FAILOVER_GROUP -> FailoverRows.purge(entry, command);
+    static Outcome apply(Entry entry, Command logged) {
+        return switch (logged) {
+            case RegisterBroker command -> BrokerRegistry.register(entry, command);
+            case UnregisterBroker command -> BrokerRegistry.unregister(entry, command);
+            case ExpireBroker command -> BrokerRegistry.expire(entry, command);
+            case FenceBroker command -> Fences.set(entry, command);
+            case UnfenceBroker command -> Fences.lift(entry, command);
+            case DeleteTopic command -> TopicDeletion.delete(entry, command);
+            case ChangePermission command -> PermissionMasks.change(entry, command);
+            case MarkState _ -> entry.applied(0);
+            case ChangeMembership command -> MembershipRows.change(entry, command);
+            case PutKv command -> KvRows.put(entry, command);
+            case DeleteKv command -> KvRows.delete(entry, command);
+            case ReplaceKv command -> KvRows.replace(entry, command);
+            case PutTopic command -> TopicPlacement.put(entry, command);
+            case DropTopics command -> TopicPlacement.drop(entry, command);
+            case ChangeSettings command -> SettingRows.change(entry, command);
+            case OpenSession _ -> SessionRows.open(entry);
+            case CloseSession command -> SessionRows.close(entry, command);
+            case EvictSession command -> SessionRows.evict(entry, command);
+            case SequencedWrite command -> SessionRows.write(entry, command);
+            case ChangeFailoverGroup command -> FailoverRows.change(entry, command);
+            case PurgeRows command ->
+                switch (command.kind()) {
+                    case TOMBSTONES -> BrokerRegistry.purge(entry, command);
+                    case FAILOVER_GROUP -> FailoverRows.purge(entry, command);
+                };
         };
     }
 }

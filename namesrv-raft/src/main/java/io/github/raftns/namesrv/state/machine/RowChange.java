@@ -10,10 +10,39 @@ final class RowChange {
     @SuppressWarnings("ArrayRecordComponent") // internal and short-lived: never compared, never kept
     record Row(byte[] key, byte[] value) {}
 
-    static Row row(RouteChange change) {
-        ToRow toRow = new ToRow();
-        change.accept(toRow);
-        return toRow.row;
+    static Row row(RouteChange routeChange) {
+        return switch (routeChange) {
+            case RouteChange.GroupPut change ->
+                new Row(RowKeys.group(change.group().name()), RowValues.of(change.group()));
+            case RouteChange.GroupRemoved change -> new Row(RowKeys.group(change.name()), null);
+            case RouteChange.ReplicaPut change ->
+                new Row(RowKeys.replica(change.replica().key()), RowValues.of(change.replica()));
+            case RouteChange.ReplicaRemoved change -> new Row(RowKeys.replica(change.key()), null);
+            case RouteChange.TopicsReplaced change ->
+                new Row(RowKeys.topics(change.broker(), change.bucket()), RowValues.of(change.chunk()));
+            case RouteChange.TombstonePut change ->
+                new Row(
+                        RowKeys.tombstone(
+                                change.tombstone().broker(), change.tombstone().topic()),
+                        RowValues.of(change.tombstone()));
+            case RouteChange.TombstoneRemoved change ->
+                new Row(RowKeys.tombstone(change.broker(), change.topic()), null);
+            case RouteChange.NamespacePut change ->
+                new Row(RowKeys.namespace(change.namespace()), RowValues.of(change.namespace()));
+            case RouteChange.KvPut change -> new Row(RowKeys.kv(change.item()), RowValues.of(change.value()));
+            case RouteChange.KvRemoved change -> new Row(RowKeys.kv(change.item()), null);
+            case RouteChange.SettingPut change ->
+                new Row(RowKeys.setting(change.setting()), RowValues.ofSetting(change.on()));
+            case RouteChange.FailoverGroupRemoved change -> new Row(RowKeys.failoverGroup(change.name()), null);
+            case RouteChange.FailoverGroupPut change ->
+                new Row(RowKeys.failoverGroup(change.group().name()), RowValues.ofFailoverGroup(change.group()));
+            case RouteChange.MembershipPut change -> new Row(RowKeys.membership(), RowValues.of(change.membership()));
+            case RouteChange.UnregisterPut change ->
+                new Row(RowKeys.unregister(change.record().slot()), UnregisterRows.value(change.record()));
+            case RouteChange.SessionPut change ->
+                new Row(RowKeys.session(change.session().id()), SessionValues.of(change.session()));
+            case RouteChange.SessionRemoved change -> new Row(RowKeys.session(change.session()), null);
+        };
     }
 
     /** Returns the change that puts this stored row, which must be of a kind that a view holds. */
@@ -38,97 +67,5 @@ final class RowChange {
             case SESSION -> new RouteChange.SessionPut(SessionValues.session(key, value));
             case APPLIED, EVENT, EVENT_RANGE -> throw new IllegalArgumentException("no view holds " + kind.title());
         };
-    }
-
-    private static final class ToRow implements RouteChange.Visitor {
-        private Row row;
-
-        @Override
-        public void on(RouteChange.GroupPut change) {
-            row = new Row(RowKeys.group(change.group().name()), RowValues.of(change.group()));
-        }
-
-        @Override
-        public void on(RouteChange.GroupRemoved change) {
-            row = new Row(RowKeys.group(change.name()), null);
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaPut change) {
-            row = new Row(RowKeys.replica(change.replica().key()), RowValues.of(change.replica()));
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaRemoved change) {
-            row = new Row(RowKeys.replica(change.key()), null);
-        }
-
-        @Override
-        public void on(RouteChange.TopicsReplaced change) {
-            row = new Row(RowKeys.topics(change.broker(), change.bucket()), RowValues.of(change.chunk()));
-        }
-
-        @Override
-        public void on(RouteChange.TombstonePut change) {
-            row = new Row(
-                    RowKeys.tombstone(
-                            change.tombstone().broker(), change.tombstone().topic()),
-                    RowValues.of(change.tombstone()));
-        }
-
-        @Override
-        public void on(RouteChange.TombstoneRemoved change) {
-            row = new Row(RowKeys.tombstone(change.broker(), change.topic()), null);
-        }
-
-        @Override
-        public void on(RouteChange.NamespacePut change) {
-            row = new Row(RowKeys.namespace(change.namespace()), RowValues.of(change.namespace()));
-        }
-
-        @Override
-        public void on(RouteChange.KvPut change) {
-            row = new Row(RowKeys.kv(change.item()), RowValues.of(change.value()));
-        }
-
-        @Override
-        public void on(RouteChange.KvRemoved change) {
-            row = new Row(RowKeys.kv(change.item()), null);
-        }
-
-        @Override
-        public void on(RouteChange.SettingPut change) {
-            row = new Row(RowKeys.setting(change.setting()), RowValues.ofSetting(change.on()));
-        }
-
-        @Override
-        public void on(RouteChange.FailoverGroupRemoved change) {
-            row = new Row(RowKeys.failoverGroup(change.name()), null);
-        }
-
-        @Override
-        public void on(RouteChange.FailoverGroupPut change) {
-            row = new Row(RowKeys.failoverGroup(change.group().name()), RowValues.ofFailoverGroup(change.group()));
-        }
-
-        @Override
-        public void on(RouteChange.MembershipPut change) {
-            row = new Row(RowKeys.membership(), RowValues.of(change.membership()));
-        }
-
-        @Override
-        public void on(RouteChange.UnregisterPut change) {
-            row = new Row(RowKeys.unregister(change.record().slot()), UnregisterRows.value(change.record()));
-        }
-
-        @Override
-        public void on(RouteChange.SessionPut change) {
-            row = new Row(RowKeys.session(change.session().id()), SessionValues.of(change.session()));
-        }
-
-        @Override
-        public void on(RouteChange.SessionRemoved change) {
-            row = new Row(RowKeys.session(change.session()), null);
-        }
     }
 }

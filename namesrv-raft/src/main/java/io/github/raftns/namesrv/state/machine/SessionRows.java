@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.CloseSession;
-import io.github.raftns.namesrv.state.command.CommandHandler;
 import io.github.raftns.namesrv.state.command.EvictSession;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -59,10 +58,8 @@ final class SessionRows {
     /**
      * Applies a write, or returns its stored result if it is a retry. Refusals are stored too: a retry must not apply
      * what the writer was told had been refused.
-     *
-     * @param writes applies the write to the entry
      */
-    static Outcome write(Entry entry, SequencedWrite command, CommandHandler<Outcome> writes) {
+    static Outcome write(Entry entry, SequencedWrite command) {
         Optional<SessionRecord> session = find(entry, command.number().session());
         if (session.isEmpty()) {
             return SessionRecord.unknown(command.number().session());
@@ -71,7 +68,7 @@ final class SessionRows {
         if (known.isPresent()) {
             return known.get();
         }
-        Outcome result = shortened(command.write().accept(writes));
+        Outcome result = shortened(CommandApplier.apply(entry, command.write()));
         entry.write(new RouteChange.SessionPut(session.get().with(entry.index(), command.number(), result)));
         return result;
     }

@@ -13,70 +13,10 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
 /** Describes one row that an applied entry put or removed. The route view is built from these alone. */
-public sealed interface RouteChange
-        permits RouteChange.GroupPut,
-                RouteChange.GroupRemoved,
-                RouteChange.ReplicaPut,
-                RouteChange.ReplicaRemoved,
-                RouteChange.TopicsReplaced,
-                RouteChange.TombstonePut,
-                RouteChange.TombstoneRemoved,
-                RouteChange.KvPut,
-                RouteChange.KvRemoved,
-                RouteChange.NamespacePut,
-                RouteChange.SettingPut,
-                RouteChange.MembershipPut,
-                RouteChange.FailoverGroupPut,
-                RouteChange.FailoverGroupRemoved,
-                RouteChange.UnregisterPut,
-                RouteChange.SessionPut,
-                RouteChange.SessionRemoved {
-    void accept(Visitor visitor);
-
-    interface Visitor {
-        void on(GroupPut change);
-
-        void on(GroupRemoved change);
-
-        void on(ReplicaPut change);
-
-        void on(ReplicaRemoved change);
-
-        void on(TopicsReplaced change);
-
-        void on(TombstonePut change);
-
-        void on(TombstoneRemoved change);
-
-        void on(KvPut change);
-
-        void on(KvRemoved change);
-
-        void on(NamespacePut change);
-
-        void on(SettingPut change);
-
-        void on(MembershipPut change);
-
-        void on(FailoverGroupPut change);
-
-        void on(FailoverGroupRemoved change);
-
-        void on(UnregisterPut change);
-
-        void on(SessionPut change);
-
-        void on(SessionRemoved change);
-    }
-
+public sealed interface RouteChange {
     record GroupPut(GroupRecord group) implements RouteChange {
         public GroupPut {
             Objects.requireNonNull(group, "group");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -84,32 +24,17 @@ public sealed interface RouteChange
         public GroupRemoved {
             Objects.requireNonNull(name, "name");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record ReplicaPut(ReplicaRecord replica) implements RouteChange {
         public ReplicaPut {
             Objects.requireNonNull(replica, "member");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record ReplicaRemoved(BrokerKey key) implements RouteChange {
         public ReplicaRemoved {
             Objects.requireNonNull(key, "key");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -121,21 +46,11 @@ public sealed interface RouteChange
                 throw new IllegalArgumentException("the topics are of bucket " + chunk.bucket() + ", not " + bucket);
             }
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record TombstonePut(Tombstone tombstone) implements RouteChange {
         public TombstonePut {
             Objects.requireNonNull(tombstone, "tombstone");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -144,11 +59,6 @@ public sealed interface RouteChange
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record KvPut(KvKey item, KvValue value) implements RouteChange {
@@ -156,21 +66,11 @@ public sealed interface RouteChange
             Objects.requireNonNull(item, "item");
             Objects.requireNonNull(value, "value");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record KvRemoved(KvKey item) implements RouteChange {
         public KvRemoved {
             Objects.requireNonNull(item, "item");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -179,21 +79,11 @@ public sealed interface RouteChange
         public NamespacePut {
             Objects.requireNonNull(namespace, "namespace");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record SettingPut(ClusterSetting setting, boolean on) implements RouteChange {
         public SettingPut {
             Objects.requireNonNull(setting, "setting");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -201,21 +91,11 @@ public sealed interface RouteChange
         public MembershipPut {
             Objects.requireNonNull(membership, "membership");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record SessionPut(SessionRecord session) implements RouteChange {
         public SessionPut {
             Objects.requireNonNull(session, "session");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
         }
     }
 
@@ -223,36 +103,16 @@ public sealed interface RouteChange
         public SessionRemoved {
             Objects.requireNonNull(session, "session");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
     record UnregisterPut(UnregisterRecord record) implements RouteChange {
         public UnregisterPut {
             Objects.requireNonNull(record, "record");
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
     }
 
-    record FailoverGroupPut(FailoverGroup group) implements RouteChange {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
-    }
+    record FailoverGroupPut(FailoverGroup group) implements RouteChange {}
 
     /** Only a group without replicas is removed. */
-    record FailoverGroupRemoved(BrokerName name) implements RouteChange {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
-    }
+    record FailoverGroupRemoved(BrokerName name) implements RouteChange {}
 }

@@ -32,9 +32,7 @@ public final class RouteViewHolder {
                     "the view is at " + before.at().index() + " and cannot go back to " + at.index());
         }
         ViewEdit edit = new ViewEdit(before);
-        for (RouteChange change : changes) {
-            change.accept(edit);
-        }
+        changes.forEach(edit::apply);
         current = edit.freeze(at);
     }
 
@@ -46,7 +44,7 @@ public final class RouteViewHolder {
      */
     public void reset(AppliedPoint at, RowSource rows) {
         ViewEdit edit = new ViewEdit(RouteView.EMPTY);
-        rows.forEach(change -> change.accept(edit));
+        rows.forEach(edit::apply);
         current = edit.freeze(at);
     }
 }

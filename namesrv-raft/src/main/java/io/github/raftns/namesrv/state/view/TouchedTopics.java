@@ -30,7 +30,7 @@ import java.util.Set;
  * changed row is compared with the row before the batch. Most registrations change only a data version or a revision
  * and touch no topic.
  */
-public final class TouchedTopics implements RouteChange.Visitor {
+public final class TouchedTopics {
     private final RouteView before;
     private final Set<TopicName> topics = new LinkedHashSet<>();
     private final Set<BrokerName> groups = new HashSet<>();
@@ -48,7 +48,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
      */
     public static Set<TopicName> between(RouteView before, List<RouteChange> changes, RouteView after) {
         TouchedTopics touched = new TouchedTopics(before);
-        changes.forEach(change -> change.accept(touched));
+        changes.forEach(touched::add);
         // The topics of a new group are touched already, since these changes added them. Skipping such groups saves a
         // walk over all topics while hundreds of brokers register.
         touched.groups.removeIf(name -> before.group(name) == null);
@@ -59,8 +59,33 @@ public final class TouchedTopics implements RouteChange.Visitor {
         return touched.topics;
     }
 
-    @Override
-    public void on(RouteChange.GroupPut change) {
+    private void add(RouteChange routeChange) {
+        switch (routeChange) {
+            case RouteChange.GroupPut change -> putGroup(change);
+            case RouteChange.GroupRemoved change -> groups.add(change.name());
+            case RouteChange.ReplicaPut change -> touch(change.replica().key(), change.replica());
+            case RouteChange.ReplicaRemoved change -> touch(change.key(), null);
+            case RouteChange.TopicsReplaced change -> replaceTopics(change);
+            case RouteChange.KvPut change -> putItem(change);
+            case RouteChange.KvRemoved change -> touch(change.item());
+            case RouteChange.SettingPut change -> putSetting(change);
+            case RouteChange.FailoverGroupPut change -> putFailoverGroup(change);
+            case RouteChange.TombstonePut _, RouteChange.TombstoneRemoved _ -> {
+                // The topic is removed or added by a change of its own.
+            }
+            case RouteChange.NamespacePut _, RouteChange.FailoverGroupRemoved _ -> {
+                // No route shows an empty namespace, or a group without replicas.
+            }
+            case RouteChange.MembershipPut _,
+                    RouteChange.UnregisterPut _,
+                    RouteChange.SessionPut _,
+                    RouteChange.SessionRemoved _ -> {
+                // No route shows these rows.
+            }
+        }
+    }
+
+    private void putGroup(RouteChange.GroupPut change) {
         GroupRecord row = change.group();
         GroupView known = before.group(row.name());
         if (known == null
@@ -68,21 +93,6 @@ public final class TouchedTopics implements RouteChange.Visitor {
                 || (known.row().mask() == null) != (row.mask() == null)) {
             groups.add(row.name());
         }
-    }
-
-    @Override
-    public void on(RouteChange.GroupRemoved change) {
-        groups.add(change.name());
-    }
-
-    @Override
-    public void on(RouteChange.ReplicaPut change) {
-        touch(change.replica().key(), change.replica());
-    }
-
-    @Override
-    public void on(RouteChange.ReplicaRemoved change) {
-        touch(change.key(), null);
     }
 
     private void touch(BrokerKey key, ReplicaRecord replica) {
@@ -123,8 +133,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
                 && one.filterServers().equals(other.filterServers());
     }
 
-    @Override
-    public void on(RouteChange.TopicsReplaced change) {
+    private void replaceTopics(RouteChange.TopicsReplaced change) {
         TopicChunk former = before.topicsOf(change.broker()).chunk(change.bucket());
         if (compared.add(List.of(former, change.chunk()))) {
             // Comparing in both directions also finds the removed topics, and those that have lost their mapping.
@@ -137,8 +146,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
         topics.add(topic.name());
     }
 
-    @Override
-    public void on(RouteChange.KvPut change) {
+    private void putItem(RouteChange.KvPut change) {
         touch(change.item());
         if (change.item().namespace().equals(OuterAddressMapping.NAMESPACE)) {
             touch(
@@ -146,11 +154,6 @@ public final class TouchedTopics implements RouteChange.Visitor {
                     new OuterAddresses(
                             Map.of(change.item().key(), change.value().text())));
         }
-    }
-
-    @Override
-    public void on(RouteChange.KvRemoved change) {
-        touch(change.item());
     }
 
     private void touch(KvKey item) {
@@ -173,8 +176,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
         }
     }
 
-    @Override
-    public void on(RouteChange.SettingPut change) {
+    private void putSetting(RouteChange.SettingPut change) {
         Configuration configuration = before.configuration();
         if (configuration.settings().isOn(change.setting()) == change.on()) {
             return;
@@ -196,50 +198,11 @@ public final class TouchedTopics implements RouteChange.Visitor {
         }
     }
 
-    @Override
-    public void on(RouteChange.NamespacePut change) {
-        // no route shows an empty namespace
-    }
-
-    @Override
-    public void on(RouteChange.TombstonePut change) {
-        // the deleted topic is removed by a change of its own
-    }
-
-    @Override
-    public void on(RouteChange.TombstoneRemoved change) {
-        // a topic that returns is added by a change of its own
-    }
-
-    @Override
-    public void on(RouteChange.FailoverGroupRemoved change) {
-        // A group without replicas shows in no route.
-    }
-
-    @Override
-    public void on(RouteChange.FailoverGroupPut change) {
+    private void putFailoverGroup(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
         if (hadSilentReplica(row.name())
                 || !before.failoverGroup(row.name()).routedMaster().equals(row.routedMaster())) {
             groups.add(row.name());
         }
-    }
-
-    @Override
-    public void on(RouteChange.MembershipPut change) {}
-
-    @Override
-    public void on(RouteChange.UnregisterPut change) {
-        // no route shows the records of unregistrations
-    }
-
-    @Override
-    public void on(RouteChange.SessionPut change) {
-        // no route shows sessions
-    }
-
-    @Override
-    public void on(RouteChange.SessionRemoved change) {
-        // no route shows sessions
     }
 }

@@ -22,7 +22,7 @@ import org.pcollections.PSortedMap;
  *
  * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
  */
-final class ViewEdit implements RouteChange.Visitor {
+final class ViewEdit {
     private final RouteView before;
     private final Map<BrokerName, GroupViewEdit> groups = new HashMap<>();
     private final TopicIndex.Edit topics;
@@ -44,28 +44,33 @@ final class ViewEdit implements RouteChange.Visitor {
         this.cleanedBytes = before.cleanedBytes();
     }
 
-    @Override
-    public void on(RouteChange.GroupPut change) {
-        group(change.group().name()).putRow(change.group());
+    void apply(RouteChange routeChange) {
+        switch (routeChange) {
+            case RouteChange.GroupPut change -> group(change.group().name()).putRow(change.group());
+            case RouteChange.GroupRemoved change -> group(change.name()).removeRow();
+            case RouteChange.ReplicaPut change ->
+                group(change.replica().key().name()).putReplica(change.replica());
+            case RouteChange.ReplicaRemoved change ->
+                group(change.key().name()).removeReplica(change.key().id());
+            case RouteChange.TopicsReplaced change -> replaceTopics(change);
+            case RouteChange.TombstonePut change -> putTombstone(change);
+            case RouteChange.TombstoneRemoved change -> removeTombstone(change.broker(), change.topic());
+            case RouteChange.KvPut change -> configuration.put(change.item(), change.value());
+            case RouteChange.KvRemoved change -> configuration.remove(change.item());
+            case RouteChange.NamespacePut change -> configuration.put(change.namespace());
+            case RouteChange.SettingPut change -> configuration.set(change.setting(), change.on());
+            case RouteChange.FailoverGroupRemoved change -> removeFailoverGroup(change.name());
+            case RouteChange.FailoverGroupPut change -> putFailoverGroup(change);
+            case RouteChange.MembershipPut change -> configuration.set(change.membership());
+            case RouteChange.UnregisterPut change ->
+                unregisters = unregisters.plus(change.record().slot(), change.record());
+            case RouteChange.SessionPut change ->
+                sessions = sessions.plus(change.session().id(), change.session());
+            case RouteChange.SessionRemoved change -> sessions = sessions.minus(change.session());
+        }
     }
 
-    @Override
-    public void on(RouteChange.GroupRemoved change) {
-        group(change.name()).removeRow();
-    }
-
-    @Override
-    public void on(RouteChange.ReplicaPut change) {
-        group(change.replica().key().name()).putReplica(change.replica());
-    }
-
-    @Override
-    public void on(RouteChange.ReplicaRemoved change) {
-        group(change.key().name()).removeReplica(change.key().id());
-    }
-
-    @Override
-    public void on(RouteChange.TopicsReplaced change) {
+    private void replaceTopics(RouteChange.TopicsReplaced change) {
         GroupViewEdit group = group(change.broker());
         int bucket = change.bucket();
         TopicChunk former = group.chunk(bucket);
@@ -76,17 +81,11 @@ final class ViewEdit implements RouteChange.Visitor {
                 || !chunk.missingFrom(former).isEmpty();
     }
 
-    @Override
-    public void on(RouteChange.TombstonePut change) {
+    private void putTombstone(RouteChange.TombstonePut change) {
         Tombstone tombstone = change.tombstone();
         removeTombstone(tombstone.broker(), tombstone.topic());
         group(tombstone.broker()).addTombstone(tombstone);
         otherWeightChange += RowWeight.of(tombstone);
-    }
-
-    @Override
-    public void on(RouteChange.TombstoneRemoved change) {
-        removeTombstone(change.broker(), change.topic());
     }
 
     private void removeTombstone(BrokerName broker, TopicName topic) {
@@ -96,33 +95,7 @@ final class ViewEdit implements RouteChange.Visitor {
         }
     }
 
-    @Override
-    public void on(RouteChange.KvPut change) {
-        configuration.put(change.item(), change.value());
-    }
-
-    @Override
-    public void on(RouteChange.KvRemoved change) {
-        configuration.remove(change.item());
-    }
-
-    @Override
-    public void on(RouteChange.NamespacePut change) {
-        configuration.put(change.namespace());
-    }
-
-    @Override
-    public void on(RouteChange.SettingPut change) {
-        configuration.set(change.setting(), change.on());
-    }
-
-    @Override
-    public void on(RouteChange.FailoverGroupRemoved change) {
-        removeFailoverGroup(change.name());
-    }
-
-    @Override
-    public void on(RouteChange.FailoverGroupPut change) {
+    private void putFailoverGroup(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
         removeFailoverGroup(row.name());
         addWeight(row, RowWeight.of(row));
@@ -144,26 +117,6 @@ final class ViewEdit implements RouteChange.Visitor {
         } else {
             cleanedBytes += bytes;
         }
-    }
-
-    @Override
-    public void on(RouteChange.MembershipPut change) {
-        configuration.set(change.membership());
-    }
-
-    @Override
-    public void on(RouteChange.UnregisterPut change) {
-        unregisters = unregisters.plus(change.record().slot(), change.record());
-    }
-
-    @Override
-    public void on(RouteChange.SessionPut change) {
-        sessions = sessions.plus(change.session().id(), change.session());
-    }
-
-    @Override
-    public void on(RouteChange.SessionRemoved change) {
-        sessions = sessions.minus(change.session());
     }
 
     /** @throws IllegalStateException when a broker name has rows but no group */

@@ -151,77 +151,16 @@ final class Invariants {
 
     /** Empty for rows that belong to no broker name. */
     private static Optional<BrokerName> nameOf(RouteChange change) {
-        Name name = new Name();
-        change.accept(name);
-        return Optional.ofNullable(name.found);
-    }
-
-    private static final class Name implements RouteChange.Visitor {
-        private BrokerName found;
-
-        @Override
-        public void on(RouteChange.GroupPut change) {
-            found = change.group().name();
-        }
-
-        @Override
-        public void on(RouteChange.GroupRemoved change) {
-            found = change.name();
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaPut change) {
-            found = change.replica().key().name();
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaRemoved change) {
-            found = change.key().name();
-        }
-
-        @Override
-        public void on(RouteChange.TopicsReplaced change) {
-            found = change.broker();
-        }
-
-        @Override
-        public void on(RouteChange.TombstonePut change) {
-            found = change.tombstone().broker();
-        }
-
-        @Override
-        public void on(RouteChange.TombstoneRemoved change) {
-            found = change.broker();
-        }
-
-        @Override
-        public void on(RouteChange.KvPut change) {}
-
-        @Override
-        public void on(RouteChange.KvRemoved change) {}
-
-        @Override
-        public void on(RouteChange.NamespacePut change) {}
-
-        @Override
-        public void on(RouteChange.SettingPut change) {}
-
-        @Override
-        public void on(RouteChange.MembershipPut change) {}
-
-        @Override
-        public void on(RouteChange.FailoverGroupRemoved change) {}
-
-        @Override
-        public void on(RouteChange.FailoverGroupPut change) {}
-
-        @Override
-        public void on(RouteChange.UnregisterPut change) {}
-
-        @Override
-        public void on(RouteChange.SessionPut change) {}
-
-        @Override
-        public void on(RouteChange.SessionRemoved change) {}
+        return Optional.ofNullable(
+                switch (change) {
+                    case RouteChange.GroupPut row -> row.group().name();
+                    case RouteChange.GroupRemoved row -> row.name();
+                    case RouteChange.ReplicaPut row -> row.replica().key().name();
+                    case RouteChange.ReplicaRemoved row -> row.key().name();
+                    case RouteChange.TopicsReplaced row -> row.broker();
+                    case RouteChange.TombstonePut row -> row.tombstone().broker();
+                    case RouteChange.TombstoneRemoved row -> row.broker();
+                    default -> null;
+                });
     }
 }

@@ -90,7 +90,7 @@ final class ReferenceDiffer implements RegistrationDiffer {
     }
 
     /** The rows of one broker name. */
-    private static final class NameRows implements RouteChange.Visitor {
+    private static final class NameRows {
         private final BrokerName name;
         private final Map<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
         private final Map<TopicName, ReportedTopic> topics = new TreeMap<>();
@@ -100,83 +100,22 @@ final class ReferenceDiffer implements RegistrationDiffer {
         NameRows(BrokerName name, List<RouteChange> rows) {
             this.name = name;
             for (RouteChange row : rows) {
-                row.accept(this);
+                switch (row) {
+                    case RouteChange.GroupPut(GroupRecord put) when put.name().equals(name) -> group = put;
+                    case RouteChange.ReplicaPut(ReplicaRecord put)
+                    when put.key().name().equals(name) -> replicas.put(put.key().id(), put);
+                    case RouteChange.TopicsReplaced put
+                    when put.broker().equals(name) ->
+                        put.chunk().stream().forEach(topic -> topics.put(topic.name(), topic));
+                    case RouteChange.TombstonePut(Tombstone put)
+                    when put.broker().equals(name) -> tombstones.put(put.topic(), put);
+                    case RouteChange.GroupRemoved _,
+                            RouteChange.ReplicaRemoved _,
+                            RouteChange.TombstoneRemoved _,
+                            RouteChange.KvRemoved _ -> throw new AssertionError("a state has no " + row);
+                    default -> {}
+                }
             }
         }
-
-        @Override
-        public void on(RouteChange.GroupPut change) {
-            if (change.group().name().equals(name)) {
-                group = change.group();
-            }
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaPut change) {
-            if (change.replica().key().name().equals(name)) {
-                replicas.put(change.replica().key().id(), change.replica());
-            }
-        }
-
-        @Override
-        public void on(RouteChange.TopicsReplaced change) {
-            if (change.broker().equals(name)) {
-                change.chunk().stream().forEach(topic -> topics.put(topic.name(), topic));
-            }
-        }
-
-        @Override
-        public void on(RouteChange.TombstonePut change) {
-            if (change.tombstone().broker().equals(name)) {
-                tombstones.put(change.tombstone().topic(), change.tombstone());
-            }
-        }
-
-        @Override
-        public void on(RouteChange.GroupRemoved change) {
-            throw new AssertionError("a state has no " + change);
-        }
-
-        @Override
-        public void on(RouteChange.ReplicaRemoved change) {
-            throw new AssertionError("a state has no " + change);
-        }
-
-        @Override
-        public void on(RouteChange.TombstoneRemoved change) {
-            throw new AssertionError("a state has no " + change);
-        }
-
-        @Override
-        public void on(RouteChange.KvPut change) {}
-
-        @Override
-        public void on(RouteChange.KvRemoved change) {
-            throw new AssertionError("a state has no " + change);
-        }
-
-        @Override
-        public void on(RouteChange.NamespacePut change) {}
-
-        @Override
-        public void on(RouteChange.SettingPut change) {}
-
-        @Override
-        public void on(RouteChange.MembershipPut change) {}
-
-        @Override
-        public void on(RouteChange.FailoverGroupRemoved change) {}
-
-        @Override
-        public void on(RouteChange.FailoverGroupPut change) {}
-
-        @Override
-        public void on(RouteChange.UnregisterPut change) {}
-
-        @Override
-        public void on(RouteChange.SessionPut change) {}
-
-        @Override
-        public void on(RouteChange.SessionRemoved change) {}
     }
 }
