@@ -68,12 +68,12 @@
     <pcollections.version>5.0.0</pcollections.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
-    <!-- 10.10.x keeps the way back to 8.8.1 (JRaft's own pick) open; 10.4.2 lacks its native library, 11.x closes the way back -->
+    <!-- Former releases have 10.10, which must be able to read this version's files. -->
     <rocksdb.version>11.14.0</rocksdb.version>
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
 
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -313,7 +313,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>

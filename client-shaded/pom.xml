@@ -53,7 +53,7 @@
                 <includes>
                   <include>io.github.raftns:raftns-client</include>
                   <include>io.github.raftns:raftns-rpc</include>
-                  <include>com.fasterxml.jackson.core:jackson-core</include>
+                  <include>tools.jackson.core:jackson-core</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.netty:netty-buffer</include>
                   <include>io.netty:netty-codec-base</include>
@@ -115,8 +115,8 @@
                   <shadedPattern>io.github.raftns.shaded.com.google.protobuf</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>com.fasterxml.jackson</pattern>
-                  <shadedPattern>io.github.raftns.shaded.com.fasterxml.jackson</shadedPattern>
+                  <pattern>tools.jackson</pattern>
+                  <shadedPattern>io.github.raftns.shaded.tools.jackson</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -48,8 +48,8 @@ final class CompletionCommand implements Callable<Integer> {
         if (ns.json()) {
             Json.print(ns.out(), json -> {
                 json.writeStartObject();
-                json.writeStringField("shell", shell.toString());
-                json.writeStringField("script", script);
+                json.writeStringProperty("shell", shell.toString());
+                json.writeStringProperty("script", script);
                 json.writeEndObject();
             });
         } else {

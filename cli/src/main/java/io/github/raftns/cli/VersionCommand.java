@@ -28,7 +28,7 @@ final class VersionCommand implements Callable<Integer> {
         if (ns.json()) {
             Json.print(ns.out(), json -> {
                 json.writeStartObject();
-                json.writeStringField("version", line.substring(line.indexOf(' ') + 1));
+                json.writeStringProperty("version", line.substring(line.indexOf(' ') + 1));
                 json.writeEndObject();
             });
         } else {

@@ -2,8 +2,6 @@ package io.github.raftns.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -22,6 +20,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Whoever can register a broker or write an item chooses names; none of them writes lines of its own or steers a terminal. */
 class NsHostileNamesIT {
@@ -169,10 +170,10 @@ class NsHostileNamesIT {
         String json = Ns.ask(cluster.all(), "brokers", "--json").out();
 
         String cluster = "";
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             while (parser.nextToken() != null && cluster.isEmpty()) {
                 if ("cluster".equals(parser.currentName())) {
-                    cluster = parser.nextTextValue();
+                    cluster = parser.nextStringValue();
                 }
             }
         }

@@ -3,10 +3,6 @@ package io.github.raftns.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
@@ -24,6 +20,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /** Drives a headless Chromium through ChromeDriver, both found on the PATH. It can reach only 127.0.0.1. */
 public final class Browser implements AutoCloseable {
@@ -201,10 +202,10 @@ public final class Browser implements AutoCloseable {
 
     /** Returns the first text with this field name, at any depth. */
     private static String field(String json, String name) throws IOException {
-        try (JsonParser parser = JSON.createParser(json)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             while (parser.nextToken() != null) {
                 if (parser.hasToken(JsonToken.VALUE_STRING) && name.equals(parser.currentName())) {
-                    return parser.getText();
+                    return parser.getString();
                 }
             }
         }
@@ -216,7 +217,7 @@ public final class Browser implements AutoCloseable {
     }
 
     private static String quoted(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
     }
 
     @Override

@@ -1,9 +1,5 @@
 package io.github.raftns.bench.report;
 
-import com.fasterxml.jackson.core.JsonEncoding;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
@@ -19,6 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * Holds every round of every benchmark of a run, including the figures that the tables leave out.
@@ -31,8 +35,15 @@ public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds>
     /** Stands between the name of a setting and that of the one benchmark to which it applies. */
     static final String OF = " of ";
 
-    public static JsonResult read(Path file) throws IOException {
-        try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
+    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+        }
+    };
+
+    public static JsonResult read(Path file) {
+        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), file)) {
             return new JsonResultReader(json).result();
         }
     }
@@ -60,19 +71,18 @@ public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds>
 
     public void write(Path file) throws IOException {
         Files.createDirectories(file.getParent());
-        try (JsonGenerator json = new JsonFactory().createGenerator(file.toFile(), JsonEncoding.UTF8)) {
-            json.useDefaultPrettyPrinter();
+        try (JsonGenerator json = new JsonFactory().createGenerator(INDENTED, file, JsonEncoding.UTF8)) {
             json.writeStartObject();
-            json.writeObjectFieldStart("settings");
+            json.writeObjectPropertyStart("settings");
             for (Map.Entry<String, String> setting : settings.entrySet()) {
-                json.writeStringField(setting.getKey(), setting.getValue());
+                json.writeStringProperty(setting.getKey(), setting.getValue());
             }
             json.writeEndObject();
-            json.writeFieldName("failures");
+            json.writeName("failures");
             json.writeArray(failures.toArray(String[]::new), 0, failures.size());
-            json.writeObjectFieldStart("benchmarks");
+            json.writeObjectPropertyStart("benchmarks");
             for (Map.Entry<String, Rounds> result : benchmarks.entrySet()) {
-                json.writeObjectFieldStart(result.getKey());
+                json.writeObjectPropertyStart(result.getKey());
                 Rounds rounds = result.getValue();
                 if (rounds.runs().isEmpty()) {
                     writeRounds(json, "stock", rounds.stock());
@@ -92,11 +102,11 @@ public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds>
         }
     }
 
-    private static void writeTimeline(JsonGenerator json, Timeline timeline) throws IOException {
-        json.writeObjectFieldStart("timeline");
-        json.writeNumberField("firstSecond", Timeline.secondOf(0));
-        json.writeNumberField("stepSeconds", Timeline.STEP.toSeconds());
-        json.writeArrayFieldStart("failedPercent");
+    private static void writeTimeline(JsonGenerator json, Timeline timeline) {
+        json.writeObjectPropertyStart("timeline");
+        json.writeNumberProperty("firstSecond", Timeline.secondOf(0));
+        json.writeNumberProperty("stepSeconds", Timeline.STEP.toSeconds());
+        json.writeArrayPropertyStart("failedPercent");
         for (int percent : timeline.failedPercent()) {
             json.writeNumber(percent);
         }
@@ -104,13 +114,13 @@ public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds>
         json.writeEndObject();
     }
 
-    private static void writeRounds(JsonGenerator json, String side, List<Figures> rounds) throws IOException {
-        json.writeArrayFieldStart(side);
+    private static void writeRounds(JsonGenerator json, String side, List<Figures> rounds) {
+        json.writeArrayPropertyStart(side);
         for (Figures round : rounds) {
             json.writeStartObject();
             for (Map.Entry<Figure, Value> each : round.values().entrySet()) {
                 String name = each.getKey().name() + (each.getValue().cutShort() ? CUT_SHORT : "");
-                json.writeNumberField(name, each.getValue().amount());
+                json.writeNumberProperty(name, each.getValue().amount());
             }
             if (!round.timeline().equals(Timeline.NONE)) {
                 writeTimeline(json, round.timeline());

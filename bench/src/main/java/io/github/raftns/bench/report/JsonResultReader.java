@@ -1,7 +1,5 @@
 package io.github.raftns.bench.report;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
@@ -9,7 +7,6 @@ import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,31 +14,33 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads what {@link JsonResult} has written. */
 record JsonResultReader(JsonParser json) {
     /** Reads the value at which the parser stands. */
     private interface Reading<T> {
-        T read() throws IOException;
+        T read();
     }
 
-    JsonResult result() throws IOException {
+    JsonResult result() {
         SortedMap<String, String> settings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<String, Rounds> benchmarks = Map.of();
         List<String> failures = List.of();
         json.nextToken();
         while (nextField()) {
             switch (json.currentName()) {
-                case "settings" -> settings.putAll(object(json::getText));
+                case "settings" -> settings.putAll(object(json::getString));
                 case "benchmarks" -> benchmarks = object(this::rounds);
-                case "failures" -> failures = list(json::getText);
+                case "failures" -> failures = list(json::getString);
                 default -> json.skipChildren();
             }
         }
         return new JsonResult(settings, benchmarks, failures);
     }
 
-    private Rounds rounds() throws IOException {
+    private Rounds rounds() {
         Map<String, List<Figures>> sides = object(() -> list(this::figures));
         if (sides.containsKey("raftns")) {
             return new Rounds(sides.get("stock"), sides.get("raftns"));
@@ -63,7 +62,7 @@ record JsonResultReader(JsonParser json) {
         return Rounds.ofOutage(runs);
     }
 
-    private Figures figures() throws IOException {
+    private Figures figures() {
         Figures figures = Figures.NONE;
         while (nextField()) {
             String name = json.currentName();
@@ -76,7 +75,7 @@ record JsonResultReader(JsonParser json) {
         return figures;
     }
 
-    private Timeline timeline() throws IOException {
+    private Timeline timeline() {
         Timeline timeline = Timeline.NONE;
         while (nextField()) {
             if (json.currentName().equals("failedPercent")) {
@@ -86,7 +85,7 @@ record JsonResultReader(JsonParser json) {
         return timeline;
     }
 
-    private <T> Map<String, T> object(Reading<T> value) throws IOException {
+    private <T> Map<String, T> object(Reading<T> value) {
         Map<String, T> fields = new LinkedHashMap<>();
         while (nextField()) {
             fields.put(json.currentName(), value.read());
@@ -94,7 +93,7 @@ record JsonResultReader(JsonParser json) {
         return fields;
     }
 
-    private <T> List<T> list(Reading<T> element) throws IOException {
+    private <T> List<T> list(Reading<T> element) {
         List<T> elements = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             elements.add(element.read());
@@ -103,7 +102,7 @@ record JsonResultReader(JsonParser json) {
     }
 
     /** Moves to the value of the object's next field, if it has one. */
-    private boolean nextField() throws IOException {
-        return json.nextToken() == JsonToken.FIELD_NAME && json.nextToken() != null;
+    private boolean nextField() {
+        return json.nextToken() == JsonToken.PROPERTY_NAME && json.nextToken() != null;
     }
 }

@@ -1,17 +1,16 @@
 package io.github.raftns.cli.command;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Message;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Prints JSON documents, and escapes the control characters that a terminal would interpret. */
 public final class Json {
@@ -20,15 +19,13 @@ public final class Json {
     private Json() {}
 
     public interface Writing {
-        void to(JsonGenerator json) throws IOException;
+        void to(JsonGenerator json);
     }
 
     /** Prints the document while it is being written, so it need not fit the heap. */
     public static void print(PrintWriter out, Writing writing) {
-        try (JsonGenerator json = FACTORY.createGenerator(new PrintableWriter(out))) {
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), new PrintableWriter(out))) {
             writing.to(json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("the JSON is malformed, since a PrintWriter never fails", impossible);
         }
         out.println();
     }
@@ -68,20 +65,20 @@ public final class Json {
     }
 
     /** Writes a text field, or null for an empty text. */
-    public static void textOrNull(JsonGenerator json, String name, String text) throws IOException {
-        json.writeStringField(name, text.isEmpty() ? null : text);
+    public static void textOrNull(JsonGenerator json, String name, String text) {
+        json.writeStringProperty(name, text.isEmpty() ? null : text);
     }
 
-    public static void texts(JsonGenerator json, String name, List<String> texts) throws IOException {
-        json.writeArrayFieldStart(name);
+    public static void texts(JsonGenerator json, String name, List<String> texts) {
+        json.writeArrayPropertyStart(name);
         for (String text : texts) {
             json.writeString(text);
         }
         json.writeEndArray();
     }
 
-    public static void messages(JsonGenerator json, String name, List<? extends Message> messages) throws IOException {
-        json.writeArrayFieldStart(name);
+    public static void messages(JsonGenerator json, String name, List<? extends Message> messages) {
+        json.writeArrayPropertyStart(name);
         for (Message message : messages) {
             MessageJson.write(json, message);
         }

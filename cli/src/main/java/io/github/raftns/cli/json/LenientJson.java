@@ -1,15 +1,17 @@
 package io.github.raftns.cli.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Parses JSON as RocketMQ writes and reads it: keys may be bare words or numbers, and quotes may be single. A document
@@ -21,7 +23,7 @@ public final class LenientJson {
     private static final int DEPTH_MAX = 32;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
             .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -32,8 +34,8 @@ public final class LenientJson {
 
     private LenientJson() {}
 
-    public static JsonParser parser(byte[] document) throws IOException {
-        return FACTORY.createParser(document);
+    public static JsonParser parser(byte[] document) {
+        return FACTORY.createParser(ObjectReadContext.empty(), document);
     }
 
     /**
@@ -60,12 +62,14 @@ public final class LenientJson {
                 throw new IOException("more follows after the end of the object");
             }
             return object;
+        } catch (JacksonException notJson) {
+            throw new IOException(notJson.getMessage(), notJson);
         }
     }
 
     private static SortedMap<String, Object> object(JsonParser json, int depth, boolean typed) throws IOException {
         SortedMap<String, Object> object = new TreeMap<>();
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = json.currentName();
             json.nextToken();
             object.put(name, value(json, depth + 1, typed));
@@ -86,10 +90,10 @@ public final class LenientJson {
                 }
                 yield list;
             }
-            case VALUE_TRUE, VALUE_FALSE -> typed ? json.getBooleanValue() : json.getText();
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> typed ? json.getNumberValue() : json.getText();
+            case VALUE_TRUE, VALUE_FALSE -> typed ? json.getBooleanValue() : json.getString();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> typed ? json.getNumberValue() : json.getString();
             case VALUE_NULL -> null;
-            default -> json.getText();
+            default -> json.getString();
         };
     }
 }

@@ -82,7 +82,7 @@ final class AgentStartE2E {
         assertStartedOnce(application);
     }
 
-    /** {@link SpringExampleE2E} has Spring Boot 3 in every run. */
+    /** {@link SpringExampleE2E} has Spring Boot 4 in every run. */
     static Stream<Arguments> springReleases() {
         return Rounds.first(1, Arguments.of("2.3.12.RELEASE", "2.1.1"), Arguments.of("3.5.16", "2.3.5"));
     }

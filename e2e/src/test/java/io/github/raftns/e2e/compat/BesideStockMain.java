@@ -68,6 +68,6 @@ final class BesideStockMain {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> thread.getKey().getName().startsWith("raftns-client-io"))
                 .flatMap(thread -> Arrays.stream(thread.getValue()))
-                .anyMatch(frame -> frame.getClassName().endsWith(".EpollEventLoop"));
+                .anyMatch(frame -> frame.getClassName().endsWith(".EpollIoHandler"));
     }
 }

@@ -2,8 +2,6 @@ package io.github.raftns.e2e.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
@@ -26,6 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Checks the alert rules, the dashboard's queries and the metrics of real nodes with Prometheus's {@code promtool}. */
 @Tag(Group.COMPAT)
@@ -67,7 +68,8 @@ final class MonitoringE2E {
 
     @Test
     void theDashboardIsJsonAndItsQueriesAreValid() throws Exception {
-        try (JsonParser json = new JsonFactory().createParser(MonitoringFiles.DASHBOARD.toFile())) {
+        try (JsonParser json =
+                new JsonFactory().createParser(ObjectReadContext.empty(), MonitoringFiles.DASHBOARD.toFile())) {
             json.nextToken();
             json.skipChildren();
             assertThat(json.nextToken()).isNull();

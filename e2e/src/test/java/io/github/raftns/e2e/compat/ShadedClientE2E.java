@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link BesideStockMain} with the jars of a stock release first on the class path, on either artifact. */
@@ -75,8 +74,8 @@ final class ShadedClientE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"V5_5_0, com.google.protobuf", "V4_9_7, io.netty"})
-    void thePlainClientFailsInALibraryThatStockBrings(RocketmqVersion version, String library) throws Exception {
+    @EnumSource
+    void thePlainClientFailsInTheNettyThatStockBrings(RocketmqVersion version) throws Exception {
         // Stock decides where SLF4J's lines go, so the JVM is asked for the cause.
         Path thrown = lab.directory("thrown").resolve(version + ".log");
 
@@ -86,7 +85,7 @@ final class ShadedClientE2E {
         assertThat(exit.output()).doesNotContain("KV written");
         // The dots of the package also match the slashes of a class file's name.
         assertThat(Files.readString(thrown, StandardCharsets.ISO_8859_1))
-                .containsPattern("<a 'java/lang/\\w+Error'.*" + library + ".*\n.*thrown in .* in 'io/github/raftns/");
+                .containsPattern("<a 'java/lang/\\w+Error'.*io.netty.*\n.*thrown in .* in 'io/github/raftns/");
     }
 
     private static void assertWorked(ChildExit exit, String name) {

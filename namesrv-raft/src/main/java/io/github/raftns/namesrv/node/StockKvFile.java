@@ -1,13 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ShellText;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,6 +10,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Notices a stock server's {@code kvConfig.json} that was never imported, without which ordered topics get other queues.
@@ -29,20 +30,20 @@ final class StockKvFile {
     StockKvFile(Path file) {
         this.file = file;
         if (Files.isRegularFile(file)) {
-            try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
+            try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), file)) {
                 readKeys(json);
-            } catch (IOException explainedByTheImport) {
+            } catch (JacksonException explainedByTheImport) {
                 unreadable = true;
             }
         }
     }
 
     /** The file has the form {@code {"configTable": {NAMESPACE: {KEY: VALUE}}}}. */
-    private void readKeys(JsonParser json) throws IOException {
+    private void readKeys(JsonParser json) {
         while (json.nextToken() != null) {
-            JsonStreamContext place = json.getParsingContext();
-            if (json.currentToken() == JsonToken.FIELD_NAME && place.getNestingDepth() == 3) {
-                keys.computeIfAbsent(place.getParent().getCurrentName(), namespace -> new HashSet<>())
+            TokenStreamContext place = json.streamReadContext();
+            if (json.currentToken() == JsonToken.PROPERTY_NAME && place.getNestingDepth() == 3) {
+                keys.computeIfAbsent(place.getParent().currentName(), namespace -> new HashSet<>())
                         .add(json.currentName());
             }
         }

@@ -1,17 +1,16 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.message.ClusterInfo;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes {@code ClusterInfo}, the reply body of {@code CLUSTER_INFO} (code 106), in the legacy dialect for
@@ -53,17 +52,17 @@ public final class ClusterInfoBody {
         return JsonBody.read(body.buffer(), "cluster info", ClusterInfoBody::read);
     }
 
-    private static ClusterInfo read(JsonParser parser) throws IOException {
+    private static ClusterInfo read(JsonParser parser) throws BodyException {
         SortedMap<BrokerName, RouteGroup> groups = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             boolean known = name.equals("brokerAddrTable") || name.equals("clusterAddrTable");
             if (!known || !JsonValues.startsObject(parser, name)) {
                 parser.skipChildren();
                 continue;
             }
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 if (name.equals("brokerAddrTable")) {
                     groups.put(new BrokerName(key), GroupJson.read(parser, name));

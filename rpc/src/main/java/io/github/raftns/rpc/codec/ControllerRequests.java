@@ -1,6 +1,5 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -9,10 +8,11 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /** Decodes the requests of RocketMQ's controller protocol. Stateless. */
 public final class ControllerRequests {
@@ -34,8 +34,10 @@ public final class ControllerRequests {
             BodyException.checkSize("the body", sent.body().buffer(), BODY_BYTES_MAX);
             return Optional.ofNullable(read(sent, new FieldReader(ExtFields.of(sent.extFields()))))
                     .map(FailoverRequest.Builder::build);
-        } catch (InvalidField | IOException wrong) {
+        } catch (InvalidField | BodyException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
+        } catch (JacksonException notJson) {
+            throw new IllegalArgumentException("the body is not readable JSON: " + JsonProblem.of(notJson), notJson);
         }
     }
 
@@ -62,7 +64,7 @@ public final class ControllerRequests {
     }
 
     private static FailoverRequest.Builder read(IncomingRequest sent, FieldReader fields)
-            throws InvalidField, IOException {
+            throws InvalidField, BodyException {
         return switch (sent.code()) {
             case ControllerCode.GET_SYNC_STATE_DATA ->
                 FailoverRequest.newBuilder().setKind(Kind.LIST).addAllNames(names(sent.body()));
@@ -116,7 +118,7 @@ public final class ControllerRequests {
         return Stream.of(text.split(";")).map(Long::valueOf).toList();
     }
 
-    private static List<String> names(EncodedBody body) throws IOException {
+    private static List<String> names(EncodedBody body) throws BodyException {
         try (JsonParser parser = LenientJson.body(new BufferInput(body.buffer()))) {
             return parser.nextToken() == null ? List.of() : TextListJson.read(parser, "broker names");
         }
@@ -125,7 +127,7 @@ public final class ControllerRequests {
     private static FailoverRequest.Builder withSet(EncodedBody body, FailoverRequest.Builder request)
             throws BodyException {
         return JsonBody.read(body.buffer(), "the in-sync replicas", parser -> {
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();
                 switch (name) {
                     case "syncStateSet" ->

@@ -1,10 +1,10 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.io.IOException;
 import java.nio.ByteBuffer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes the JSON of a {@link DataVersion}, which is the body of {@code QUERY_DATA_VERSION} (code 322) and
@@ -85,9 +85,7 @@ public final class DataVersionBody {
                 throw BodyException.malformed("data version: something follows the object");
             }
             return version;
-        } catch (BodyException known) {
-            throw known;
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             throw new BodyException(
                     BodyException.Kind.MALFORMED,
                     "data version: not readable JSON: " + JsonProblem.of(notJson),
@@ -96,7 +94,7 @@ public final class DataVersionBody {
     }
 
     /** Reads the value the parser stands at; absent fields are 0, as 4.9 sends no state version. */
-    static DataVersion read(JsonParser parser, String where) throws IOException {
+    static DataVersion read(JsonParser parser, String where) throws BodyException {
         if (parser.currentToken() == null) {
             throw BodyException.malformed(where + ": expected an object, found nothing");
         }
@@ -106,7 +104,7 @@ public final class DataVersionBody {
         long stateVersion = 0;
         long timestamp = 0;
         long counter = 0;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "stateVersion" -> stateVersion = JsonValues.number(parser, name, 0);

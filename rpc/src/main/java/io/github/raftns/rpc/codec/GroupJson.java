@@ -1,15 +1,14 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
-import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
 
 /** Reads and writes {@code BrokerData} and its address map, which several bodies hold. */
 final class GroupJson {
@@ -31,7 +30,7 @@ final class GroupJson {
     }
 
     /** Reads the object whose start is the parser's current token. */
-    static RouteGroup read(JsonParser parser, String where) throws IOException {
+    static RouteGroup read(JsonParser parser, String where) throws BodyException {
         if (!JsonValues.startsObject(parser, where)) {
             throw BodyException.malformed(where + ": an entry is null");
         }
@@ -40,7 +39,7 @@ final class GroupJson {
         String cluster = null;
         String zone = null;
         boolean actingMaster = false;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "brokerAddrs" -> addresses = readAddresses(parser, name);
@@ -55,10 +54,10 @@ final class GroupJson {
     }
 
     private static SortedMap<BrokerId, BrokerAddress> readAddresses(JsonParser parser, String where)
-            throws IOException {
+            throws BodyException {
         SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();
         if (JsonValues.startsObject(parser, where)) {
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 try {
                     addresses.put(new BrokerId(Long.parseLong(key)), new BrokerAddress(JsonValues.text(parser, where)));

@@ -1,15 +1,15 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.nio.ByteBuffer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /** Reads a body that is one JSON object and nothing else. */
 final class JsonBody {
     /** Reads the fields of the object that the parser stands in. */
     @FunctionalInterface
     interface Fields<T> {
-        T read(JsonParser parser) throws IOException;
+        T read(JsonParser parser) throws BodyException;
     }
 
     private JsonBody() {}
@@ -31,9 +31,7 @@ final class JsonBody {
                 throw BodyException.malformed(what + ": something follows the object");
             }
             return value;
-        } catch (BodyException known) {
-            throw known;
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             throw new BodyException(
                     BodyException.Kind.MALFORMED, what + ": not readable JSON: " + JsonProblem.of(notJson), notJson);
         } catch (IllegalArgumentException refused) {

@@ -1,11 +1,11 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.Language;
 import io.netty.buffer.ByteBuf;
-import java.io.IOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Parses a JSON header. Unknown fields are skipped; absent numbers are 0. */
 final class JsonHeader {
@@ -36,12 +36,12 @@ final class JsonHeader {
                 throw new FrameException("header has something after its JSON object");
             }
             return decoded;
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             throw new FrameException("header is not readable JSON: " + JsonProblem.of(notJson));
         }
     }
 
-    private FrameHeader object(JsonParser parser) throws IOException, FrameException {
+    private FrameHeader object(JsonParser parser) throws FrameException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw new FrameException("header is not a JSON object");
         }
@@ -52,7 +52,7 @@ final class JsonHeader {
         int flags = 0;
         String remark = null;
         ExtFields extFields = ExtFields.NONE;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "code" -> code = number(parser, name);
@@ -68,7 +68,7 @@ final class JsonHeader {
         return new FrameHeader(HeaderForm.JSON, code, language, version, opaque, flags, remark, extFields);
     }
 
-    private ExtFields extFields(JsonParser parser) throws IOException, FrameException {
+    private ExtFields extFields(JsonParser parser) throws FrameException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             if (parser.currentToken() == JsonToken.VALUE_NULL) {
                 return ExtFields.NONE;
@@ -76,7 +76,7 @@ final class JsonHeader {
             throw new FrameException("header member extFields is not a JSON object");
         }
         ExtFields.Collector fields = new ExtFields.Collector(extFieldsMax);
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             String value = text(parser);
             if (value != null) {
@@ -87,15 +87,15 @@ final class JsonHeader {
     }
 
     /** Returns any scalar as text. Returns null for null, an object or an array, since known fields are scalars. */
-    private static String text(JsonParser parser) throws IOException {
+    private static String text(JsonParser parser) {
         if (parser.currentToken().isStructStart()) {
             parser.skipChildren();
             return null;
         }
-        return parser.currentToken() == JsonToken.VALUE_NULL ? null : parser.getText();
+        return parser.currentToken() == JsonToken.VALUE_NULL ? null : parser.getString();
     }
 
-    private static int number(JsonParser parser, String name) throws IOException, FrameException {
+    private static int number(JsonParser parser, String name) throws FrameException {
         String text = text(parser);
         if (text == null) {
             return 0;

@@ -1,9 +1,9 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.github.raftns.rpc.model.Printable;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 
 /** Says in one line why a JSON document cannot be read. */
 public final class JsonProblem {
@@ -12,15 +12,18 @@ public final class JsonProblem {
 
     private JsonProblem() {}
 
-    /** Returns a parse error with its line and column, or the message of any other exception. */
+    /** Returns a parse error, also a wrapped one, with its line and column, or else the message of the exception. */
     public static String of(Exception unreadable) {
-        if (unreadable instanceof JsonProcessingException wrong) {
-            JsonLocation place = wrong.getLocation();
+        Throwable problem = unreadable.getCause() instanceof JacksonException cause ? cause : unreadable;
+        if (problem instanceof JacksonException wrong) {
+            TokenStreamLocation place = wrong.getLocation();
             String message = JACKSONS_PLACE
                     .matcher(String.valueOf(wrong.getOriginalMessage()))
                     .replaceAll("$1");
             return Printable.excerpt(message)
-                    + (place == null ? "" : ", at line " + place.getLineNr() + ", column " + place.getColumnNr());
+                    + (place == null || place.getLineNr() < 1
+                            ? ""
+                            : ", at line " + place.getLineNr() + ", column " + place.getColumnNr());
         }
         return Printable.excerpt(String.valueOf(unreadable.getMessage()));
     }

@@ -1,25 +1,24 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads scalars of a JSON body the way stock's parser does: numbers may stand in quotes, null is absence. */
 final class JsonValues {
     private JsonValues() {}
 
     /** Returns true at the start of an object and false for null. Any other token is refused. */
-    static boolean startsObject(JsonParser parser, String where) throws IOException {
+    static boolean startsObject(JsonParser parser, String where) throws BodyException {
         return starts(parser, JsonToken.START_OBJECT, where, "an object");
     }
 
     /** Returns true at the start of an array and false for null. Any other token is refused. */
-    static boolean startsArray(JsonParser parser, String where) throws IOException {
+    static boolean startsArray(JsonParser parser, String where) throws BodyException {
         return starts(parser, JsonToken.START_ARRAY, where, "an array");
     }
 
     private static boolean starts(JsonParser parser, JsonToken start, String where, String expected)
-            throws IOException {
+            throws BodyException {
         JsonToken token = parser.currentToken();
         if (token == start) {
             return true;
@@ -30,7 +29,7 @@ final class JsonValues {
         throw BodyException.malformed(where + ": expected " + expected + at(parser));
     }
 
-    static long number(JsonParser parser, String name, long whenNull) throws IOException {
+    static long number(JsonParser parser, String name, long whenNull) throws BodyException {
         String text = text(parser, name);
         if (text == null) {
             return whenNull;
@@ -42,7 +41,7 @@ final class JsonValues {
         }
     }
 
-    static int integer(JsonParser parser, String name, int whenNull) throws IOException {
+    static int integer(JsonParser parser, String name, int whenNull) throws BodyException {
         return integer(number(parser, name, whenNull), name);
     }
 
@@ -54,12 +53,12 @@ final class JsonValues {
     }
 
     /** Returns any scalar as text, or null for JSON null. */
-    static String text(JsonParser parser, String name) throws IOException {
+    static String text(JsonParser parser, String name) throws BodyException {
         JsonToken token = parser.currentToken();
         if (token == null || !token.isScalarValue()) {
             throw BodyException.malformed(name + ": expected a single value" + at(parser));
         }
-        return token == JsonToken.VALUE_NULL ? null : parser.getText();
+        return token == JsonToken.VALUE_NULL ? null : parser.getString();
     }
 
     private static String at(JsonParser parser) {

@@ -1,12 +1,11 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvValue;
-import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes the items of one namespace ({@code KVTable}) in the legacy dialect, as the reply body of
@@ -36,15 +35,15 @@ public final class KvTableBody {
         return JsonBody.read(body.buffer(), "key-value table", KvTableBody::read);
     }
 
-    private static SortedMap<String, String> read(JsonParser parser) throws IOException {
+    private static SortedMap<String, String> read(JsonParser parser) throws BodyException {
         SortedMap<String, String> items = new TreeMap<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (!name.equals("table") || !JsonValues.startsObject(parser, name)) {
                 parser.skipChildren();
                 continue;
             }
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 String value = JsonValues.text(parser, name);
                 items.put(key, value == null ? "" : value);

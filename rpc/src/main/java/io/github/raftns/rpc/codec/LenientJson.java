@@ -1,18 +1,18 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Creates JSON parsers that accept the non-standard JSON of RocketMQ peers. Peers use lenient parsers and writers, so
@@ -37,27 +37,27 @@ final class LenientJson {
      */
     private static JsonFactoryBuilder factory() {
         return new JsonFactoryBuilder()
-                .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+                .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
+                .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                 .streamReadConstraints(CONSTRAINTS);
     }
 
     private LenientJson() {}
 
     /** Returns a parser for a header, which must be valid UTF-8 like a {@link #body}. */
-    static JsonParser header(byte[] text, int from, int length) throws IOException {
-        return HEADER.createParser(strict(new ByteArrayInputStream(text, from, length)));
+    static JsonParser header(byte[] text, int from, int length) {
+        return HEADER.createParser(ObjectReadContext.empty(), strict(new ByteArrayInputStream(text, from, length)));
     }
 
     /** Returns a parser for a body in UTF-8. It neither guesses the encoding nor replaces malformed bytes. */
-    static JsonParser body(InputStream input) throws IOException {
-        return BODY.createParser(strict(input));
+    static JsonParser body(InputStream input) {
+        return BODY.createParser(ObjectReadContext.empty(), strict(input));
     }
 
     /** Returns a parser for a body that is already decoded, which saves a buffer for each of many short texts. */
-    static JsonParser body(String text) throws IOException {
-        return BODY.createParser(text);
+    static JsonParser body(String text) {
+        return BODY.createParser(ObjectReadContext.empty(), text);
     }
 
     private static Reader strict(InputStream input) {

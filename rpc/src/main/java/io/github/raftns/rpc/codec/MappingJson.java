@@ -1,13 +1,12 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
 
 /** Reads and writes the static-topic mapping of one broker, for registrations and routes. */
 final class MappingJson {
@@ -59,7 +58,7 @@ final class MappingJson {
      *
      * @param topicWhenAbsent the topic if the object names none; may be null
      */
-    static Fields read(JsonParser parser, String topicWhenAbsent, QueueCount count) throws IOException {
+    static Fields read(JsonParser parser, String topicWhenAbsent, QueueCount count) throws BodyException {
         String topic = topicWhenAbsent;
         String broker = null;
         String scope = null;
@@ -67,7 +66,7 @@ final class MappingJson {
         long epoch = 0;
         boolean dirty = false;
         SortedMap<Integer, Integer> queues = new TreeMap<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "topic" -> topic = JsonValues.text(parser, name);
@@ -83,10 +82,10 @@ final class MappingJson {
         return new Fields(topic, broker, scope, totalQueues, epoch, dirty, queues);
     }
 
-    private static SortedMap<Integer, Integer> queues(JsonParser parser, QueueCount count) throws IOException {
+    private static SortedMap<Integer, Integer> queues(JsonParser parser, QueueCount count) throws BodyException {
         SortedMap<Integer, Integer> queues = new TreeMap<>();
         if (JsonValues.startsObject(parser, "currIdMap")) {
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 count.another();
                 queues.put(queueNumber(key), JsonValues.integer(parser, "currIdMap", 0));

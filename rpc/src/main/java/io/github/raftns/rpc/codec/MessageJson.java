@@ -1,13 +1,12 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes the reply to a native request as JSON, so that {@code ns} and the HTTP port show it in one form. Fields have
@@ -22,25 +21,23 @@ public final class MessageJson {
     /** Returns the message as one line. */
     public static String text(Message message) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             write(json, message);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return text.toString();
     }
 
     /** @throws IllegalArgumentException when it has a field that is no number, boolean, text or message */
-    public static void write(JsonGenerator json, Message message) throws IOException {
+    public static void write(JsonGenerator json, Message message) {
         json.writeStartObject();
         writeFields(json, message);
         json.writeEndObject();
     }
 
     /** Writes the fields of the message into an object that the caller has begun. */
-    public static void writeFields(JsonGenerator json, Message message) throws IOException {
+    public static void writeFields(JsonGenerator json, Message message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            json.writeFieldName(field.getJsonName());
+            json.writeName(field.getJsonName());
             if (field.toProto().getProto3Optional() && !message.hasField(field)) {
                 json.writeNull();
             } else {
@@ -49,7 +46,7 @@ public final class MessageJson {
         }
     }
 
-    private static void writeValue(JsonGenerator json, Object value) throws IOException {
+    private static void writeValue(JsonGenerator json, Object value) {
         switch (value) {
             case List<?> list -> {
                 json.writeStartArray();

@@ -1,6 +1,5 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
@@ -9,6 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /**
  * Decodes the body of {@code REGISTER_BROKER} (code 103) into a {@link TopicTable}: JSON of 4.9 and 5.x, plain or in
@@ -86,7 +87,8 @@ public final class RegistrationBodyDecoder {
             }
         } catch (BodyException known) {
             throw known;
-        } catch (IOException | IllegalArgumentException unreadable) { // the value types refuse what is not valid
+        } catch (IOException | JacksonException | IllegalArgumentException unreadable) {
+            // The value types refuse what is not valid with the last of these.
             throw new BodyException(
                     BodyException.Kind.MALFORMED, "registration body: " + JsonProblem.of(unreadable), unreadable);
         }

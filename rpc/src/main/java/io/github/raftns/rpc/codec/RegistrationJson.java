@@ -1,12 +1,11 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.TopicNumbers;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Parses the JSON body of a registration of 4.9 or 5.x as a stream, by its fields and not by the sender's version. One
@@ -25,14 +24,14 @@ final class RegistrationJson {
     }
 
     /** Reads a whole body. Before RocketMQ 3.0.11, the body was the topic wrapper alone. */
-    void body(boolean bareWrapper) throws IOException {
+    void body(boolean bareWrapper) throws BodyException {
         parser.nextToken();
         requireValue("body");
         if (bareWrapper) {
             wrapper();
         } else if (JsonValues.startsObject(parser, "body")) {
             boolean saysFilterServers = false;
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();
                 switch (name) {
                     case "filterServerList" -> {
@@ -51,14 +50,14 @@ final class RegistrationJson {
         requireEnd("body");
     }
 
-    void filterServersAlone() throws IOException {
+    void filterServersAlone() throws BodyException {
         parser.nextToken();
         requireValue("filter servers");
         filterServers();
         requireEnd("filter servers");
     }
 
-    void mappingAlone() throws IOException {
+    void mappingAlone() throws BodyException {
         parser.nextToken();
         requireValue("topic mapping");
         if (!JsonValues.startsObject(parser, "topic mapping")) {
@@ -68,11 +67,11 @@ final class RegistrationJson {
         requireEnd("topic mapping");
     }
 
-    private void wrapper() throws IOException {
+    private void wrapper() throws BodyException {
         if (!JsonValues.startsObject(parser, "topicConfigSerializeWrapper")) {
             return;
         }
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "dataVersion" -> table.version(DataVersionBody.read(parser, name));
@@ -83,7 +82,7 @@ final class RegistrationJson {
         }
     }
 
-    private void filterServers() throws IOException {
+    private void filterServers() throws BodyException {
         if (!JsonValues.startsArray(parser, "filterServerList")) {
             return;
         }
@@ -98,11 +97,11 @@ final class RegistrationJson {
         table.filterServers(addresses);
     }
 
-    private void topics() throws IOException {
+    private void topics() throws BodyException {
         if (!JsonValues.startsObject(parser, TOPICS)) {
             return;
         }
-        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+        for (String key = parser.nextName(); key != null; key = parser.nextName()) {
             parser.nextToken();
             if (JsonValues.startsObject(parser, TOPICS)) {
                 topic(key);
@@ -110,14 +109,14 @@ final class RegistrationJson {
         }
     }
 
-    private void topic(String key) throws IOException {
+    private void topic(String key) throws BodyException {
         String topic = null;
         int readQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         int writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         int permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
         int systemFlags = TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT;
         OrderMark mark = null;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "topicName" -> topic = JsonValues.text(parser, name);
@@ -137,25 +136,25 @@ final class RegistrationJson {
     }
 
     /** Returns the order mark after reading a topic's attributes. Other attributes of any form are skipped. */
-    private OrderMark markAfterAttributes(OrderMark known) throws IOException {
+    private OrderMark markAfterAttributes(OrderMark known) throws BodyException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             parser.skipChildren();
             return known;
         }
         OrderMark mark = known;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
-            mark = OrderMark.after(mark, name, parser.getText());
+            mark = OrderMark.after(mark, name, parser.getString());
             parser.skipChildren();
         }
         return mark;
     }
 
-    private void mappings() throws IOException {
+    private void mappings() throws BodyException {
         if (!JsonValues.startsObject(parser, MAPPINGS)) {
             return;
         }
-        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+        for (String key = parser.nextName(); key != null; key = parser.nextName()) {
             parser.nextToken();
             if (JsonValues.startsObject(parser, MAPPINGS)) {
                 table.mapping(mapping(key));
@@ -163,7 +162,7 @@ final class RegistrationJson {
         }
     }
 
-    private MappingJson.Fields mapping(String topicWhenAbsent) throws IOException {
+    private MappingJson.Fields mapping(String topicWhenAbsent) throws BodyException {
         return MappingJson.read(parser, topicWhenAbsent, table::countMappedQueue);
     }
 
@@ -173,7 +172,7 @@ final class RegistrationJson {
         }
     }
 
-    private void requireEnd(String where) throws IOException {
+    private void requireEnd(String where) throws BodyException {
         if (parser.nextToken() != null) {
             throw BodyException.malformed(where + ": something follows the JSON value");
         }

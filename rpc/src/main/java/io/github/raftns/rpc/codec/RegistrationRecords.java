@@ -1,6 +1,5 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.Printable;
@@ -12,6 +11,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonParser;
 
 /** Parses the counted, length-prefixed records inside a compressed registration body. One thread, one body. */
 final class RegistrationRecords {

@@ -1,17 +1,16 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.wire.FailoverStatus;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Encodes and decodes the JSON of a controller's {@code GET_SYNC_STATE_DATA} (code 1006). Stateless. */
 public final class ReplicasInfoBody {
@@ -23,7 +22,7 @@ public final class ReplicasInfoBody {
     private ReplicasInfoBody() {}
 
     private interface Writing {
-        void to(JsonGenerator json) throws IOException;
+        void to(JsonGenerator json);
     }
 
     /** Returns the body of the request. */
@@ -34,17 +33,17 @@ public final class ReplicasInfoBody {
     static EncodedBody encode(List<FailoverStatus> groups) {
         return written(json -> {
             json.writeStartObject();
-            json.writeObjectFieldStart(TABLE);
+            json.writeObjectPropertyStart(TABLE);
             for (FailoverStatus group : groups) {
-                json.writeObjectFieldStart(group.getName());
+                json.writeObjectPropertyStart(group.getName());
                 writeReplicas(json, group, true);
                 if (group.getMasterId() != 0) {
-                    json.writeStringField("masterAddress", group.getMasterAddress());
-                    json.writeNumberField("masterBrokerId", group.getMasterId());
+                    json.writeStringProperty("masterAddress", group.getMasterAddress());
+                    json.writeNumberProperty("masterBrokerId", group.getMasterId());
                 }
-                json.writeNumberField("masterEpoch", group.getMasterEpoch());
+                json.writeNumberProperty("masterEpoch", group.getMasterEpoch());
                 writeReplicas(json, group, false);
-                json.writeNumberField("syncStateSetEpoch", group.getSyncStateSetEpoch());
+                json.writeNumberProperty("syncStateSetEpoch", group.getSyncStateSetEpoch());
                 json.writeEndObject();
             }
             json.writeEndObject();
@@ -52,15 +51,15 @@ public final class ReplicasInfoBody {
         });
     }
 
-    private static void writeReplicas(JsonGenerator json, FailoverStatus group, boolean inSync) throws IOException {
-        json.writeArrayFieldStart(inSync ? IN_SYNC : NOT_IN_SYNC);
+    private static void writeReplicas(JsonGenerator json, FailoverStatus group, boolean inSync) {
+        json.writeArrayPropertyStart(inSync ? IN_SYNC : NOT_IN_SYNC);
         for (FailoverStatus.Replica replica : group.getReplicasList()) {
             if (replica.getInSync() == inSync) {
                 json.writeStartObject();
-                json.writeBooleanField("alive", replica.getAlive());
-                json.writeStringField("brokerAddress", replica.getAddress());
-                json.writeNumberField("brokerId", replica.getId());
-                json.writeStringField("brokerName", group.getName());
+                json.writeBooleanProperty("alive", replica.getAlive());
+                json.writeStringProperty("brokerAddress", replica.getAddress());
+                json.writeNumberProperty("brokerId", replica.getId());
+                json.writeStringProperty("brokerName", group.getName());
                 json.writeEndObject();
             }
         }
@@ -69,10 +68,8 @@ public final class ReplicasInfoBody {
 
     private static EncodedBody written(Writing writing) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             writing.to(json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return EncodedBody.utf8(text.toString());
     }
@@ -80,10 +77,10 @@ public final class ReplicasInfoBody {
     public static List<FailoverStatus> decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "the list of groups", parser -> {
             List<FailoverStatus> groups = new ArrayList<>();
-            for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+            for (String field = parser.nextName(); field != null; field = parser.nextName()) {
                 parser.nextToken();
                 if (field.equals(TABLE) && JsonValues.startsObject(parser, TABLE)) {
-                    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                         parser.nextToken();
                         if (JsonValues.startsObject(parser, TABLE)) {
                             groups.add(group(parser).setName(name).build());
@@ -97,9 +94,9 @@ public final class ReplicasInfoBody {
         });
     }
 
-    private static FailoverStatus.Builder group(JsonParser parser) throws IOException {
+    private static FailoverStatus.Builder group(JsonParser parser) throws BodyException {
         FailoverStatus.Builder group = FailoverStatus.newBuilder();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "masterBrokerId" -> group.setMasterId(JsonValues.number(parser, name, 0));
@@ -120,9 +117,9 @@ public final class ReplicasInfoBody {
         return group;
     }
 
-    private static FailoverStatus.Replica.Builder replica(JsonParser parser) throws IOException {
+    private static FailoverStatus.Replica.Builder replica(JsonParser parser) throws BodyException {
         FailoverStatus.Replica.Builder replica = FailoverStatus.Replica.newBuilder();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "brokerId" -> replica.setId(JsonValues.number(parser, name, 0));

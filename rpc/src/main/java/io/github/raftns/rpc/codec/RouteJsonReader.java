@@ -1,18 +1,17 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicMapping;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads a {@code TopicRouteData} as clients get it, in either dialect. One thread, one body. */
 final class RouteJsonReader {
@@ -22,12 +21,12 @@ final class RouteJsonReader {
     private final SortedMap<BrokerName, TopicMapping> mappings = new TreeMap<>();
     private String orderConfiguration;
 
-    static TopicRoute read(JsonParser parser) throws IOException {
+    static TopicRoute read(JsonParser parser) throws BodyException {
         return new RouteJsonReader().route(parser);
     }
 
-    private TopicRoute route(JsonParser parser) throws IOException {
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    private TopicRoute route(JsonParser parser) throws BodyException {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "brokerDatas" -> groups(parser, name);
@@ -41,7 +40,7 @@ final class RouteJsonReader {
         return new TopicRoute(groups, queues, filterServers, mappings, orderConfiguration);
     }
 
-    private void groups(JsonParser parser, String where) throws IOException {
+    private void groups(JsonParser parser, String where) throws BodyException {
         if (JsonValues.startsArray(parser, where)) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 groups.add(GroupJson.read(parser, where));
@@ -49,7 +48,7 @@ final class RouteJsonReader {
         }
     }
 
-    private void queues(JsonParser parser, String where) throws IOException {
+    private void queues(JsonParser parser, String where) throws BodyException {
         if (JsonValues.startsArray(parser, where)) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 queues.add(TopicQueuesBody.readQueues(parser));
@@ -57,18 +56,18 @@ final class RouteJsonReader {
         }
     }
 
-    private void filterServers(JsonParser parser, String where) throws IOException {
+    private void filterServers(JsonParser parser, String where) throws BodyException {
         if (JsonValues.startsObject(parser, where)) {
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 filterServers.put(new BrokerAddress(key), TextListJson.read(parser, where));
             }
         }
     }
 
-    private void mappings(JsonParser parser, String where) throws IOException {
+    private void mappings(JsonParser parser, String where) throws BodyException {
         if (JsonValues.startsObject(parser, where)) {
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
                 if (JsonValues.startsObject(parser, where)) {
                     // The queues are not counted, because the frame limit already bounds a node's reply.

@@ -1,10 +1,9 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads and writes a JSON array of strings. */
 final class TextListJson {
@@ -24,7 +23,7 @@ final class TextListJson {
     }
 
     /** Reads the array. JSON null gives an empty list, and null elements are dropped. */
-    static List<String> read(JsonParser parser, String where) throws IOException {
+    static List<String> read(JsonParser parser, String where) throws BodyException {
         List<String> texts = new ArrayList<>();
         if (JsonValues.startsArray(parser, where)) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {

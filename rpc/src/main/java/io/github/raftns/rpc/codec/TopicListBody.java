@@ -1,12 +1,11 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes {@code TopicList}, the reply body of {@code ALL_TOPICS} (code 206), in the legacy dialect, in the
@@ -29,9 +28,9 @@ public final class TopicListBody {
         return JsonBody.read(body.buffer(), "topic list", TopicListBody::read);
     }
 
-    private static SortedSet<TopicName> read(JsonParser parser) throws IOException {
+    private static SortedSet<TopicName> read(JsonParser parser) throws BodyException {
         SortedSet<TopicName> topics = new TreeSet<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (name.equals("topicList")) {
                 TextListJson.read(parser, name).forEach(topic -> topics.add(new TopicName(topic)));

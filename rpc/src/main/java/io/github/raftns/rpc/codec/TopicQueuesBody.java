@@ -1,16 +1,16 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Permission;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Decodes the body of {@code REGISTER_TOPIC} (code 217): a {@code TopicRouteData} of which only {@code queueDatas}
@@ -47,9 +47,7 @@ public final class TopicQueuesBody {
             if (parser.nextToken() != null) {
                 throw BodyException.malformed("topic route: something follows the object");
             }
-        } catch (BodyException known) {
-            throw known;
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             throw new BodyException(
                     BodyException.Kind.MALFORMED,
                     "topic route: not readable JSON: " + JsonProblem.of(notJson),
@@ -58,8 +56,8 @@ public final class TopicQueuesBody {
         return new ArrayList<>(queues.values());
     }
 
-    private static void readRoute(JsonParser parser, SortedMap<BrokerName, RouteQueues> queues) throws IOException {
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    private static void readRoute(JsonParser parser, SortedMap<BrokerName, RouteQueues> queues) throws BodyException {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (!name.equals("queueDatas")) {
                 parser.skipChildren();
@@ -69,7 +67,7 @@ public final class TopicQueuesBody {
         }
     }
 
-    private static void readEntries(JsonParser parser, SortedMap<BrokerName, RouteQueues> queues) throws IOException {
+    private static void readEntries(JsonParser parser, SortedMap<BrokerName, RouteQueues> queues) throws BodyException {
         for (int entries = 1; parser.nextToken() != JsonToken.END_ARRAY; entries++) {
             if (entries > ENTRIES_MAX) {
                 throw BodyException.malformed("queueDatas: more than " + ENTRIES_MAX + " entries");
@@ -79,7 +77,7 @@ public final class TopicQueuesBody {
         }
     }
 
-    static RouteQueues readQueues(JsonParser parser) throws IOException {
+    static RouteQueues readQueues(JsonParser parser) throws BodyException {
         if (!JsonValues.startsObject(parser, "queueDatas")) {
             throw BodyException.malformed("queueDatas: an entry is null");
         }
@@ -88,7 +86,7 @@ public final class TopicQueuesBody {
         int writeQueues = 0;
         int permission = 0;
         int systemFlags = 0;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
                 case "brokerName" -> broker = JsonValues.text(parser, name);

@@ -2,10 +2,6 @@ package io.github.raftns.rpc.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,12 +12,17 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Checks that an independent JSON parser reads back what the writer wrote. */
 class BodyTextTest {
     private static final JsonFactory STRICT = new JsonFactory();
     private static final JsonFactory UNQUOTED = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
             .build();
 
     @Property(tries = 500)
@@ -99,12 +100,12 @@ class BodyTextTest {
     }
 
     private static void assertReadsBack(JsonFactory factory, byte[] bytes, List<String> texts) throws IOException {
-        try (JsonParser parser = factory.createParser(bytes)) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), bytes)) {
             assertThat(parser.nextToken()).isEqualTo(JsonToken.START_OBJECT);
             for (int i = 0; i < texts.size(); i++) {
-                assertThat(parser.nextFieldName()).isEqualTo(texts.get(i));
-                assertThat(parser.nextTextValue()).isEqualTo(texts.get(i));
-                assertThat(parser.nextFieldName()).isEqualTo(Integer.toString(i));
+                assertThat(parser.nextName()).isEqualTo(texts.get(i));
+                assertThat(parser.nextStringValue()).isEqualTo(texts.get(i));
+                assertThat(parser.nextName()).isEqualTo(Integer.toString(i));
                 assertThat(parser.nextToken()).isEqualTo(JsonToken.VALUE_NUMBER_INT);
                 assertThat(parser.getLongValue()).isEqualTo(Long.MIN_VALUE + i);
             }

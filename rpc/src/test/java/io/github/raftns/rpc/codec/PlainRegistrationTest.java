@@ -2,7 +2,6 @@ package io.github.raftns.rpc.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.Permission;
@@ -19,6 +18,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import tools.jackson.core.JsonParser;
 
 /** Checks that the fast parser of registrations agrees with the full one, or declines the body. */
 class PlainRegistrationTest {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.testkit.FuzzCorpus;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +16,8 @@ import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /**
  * Fuzzes the parsers of registration bodies. Only {@link BodyException} may be thrown, {@link PlainRegistration} agrees
@@ -108,7 +109,7 @@ public final class RegistrationFuzzTest {
         TableCollector table = new TableCollector(LIMITS, BodyBudget.UNLIMITED);
         try (JsonParser parser = LenientJson.body(new ByteArrayInputStream(body))) {
             new RegistrationJson(parser, table).body(bareWrapper);
-        } catch (IOException | IllegalArgumentException refused) {
+        } catch (IOException | JacksonException | IllegalArgumentException refused) {
             return null;
         }
         return table.collected();

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.address;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
@@ -20,7 +19,6 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.wire.ReplaceAddressReply;
 import io.github.raftns.rpc.wire.ReplaceAddressRequest;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
@@ -177,16 +176,15 @@ final class AddressChanges {
     }
 
     private static void write(
-            JsonGenerator json, List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun)
-            throws IOException {
+            JsonGenerator json, List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun) {
         json.writeStartObject();
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeArrayFieldStart("changes");
+        json.writeBooleanProperty("dryRun", dryRun);
+        json.writeArrayPropertyStart("changes");
         for (AddressPlan.Change change : changes) {
             json.writeStartObject();
-            json.writeStringField("key", change.key());
-            json.writeStringField("former", change.former().orElse(null));
-            json.writeStringField("outer", change.outer().orElse(null));
+            json.writeStringProperty("key", change.key());
+            json.writeStringProperty("former", change.former().orElse(null));
+            json.writeStringProperty("outer", change.outer().orElse(null));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.address;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.BrokerFilter;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
@@ -9,6 +8,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.kv.KvCommand;
+import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.message.OuterAddresses;
@@ -17,7 +17,6 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +29,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns address list}. */
 @Command(
@@ -137,15 +137,16 @@ final class AddressListCommand implements Callable<Integer> {
         table.printTo(ns.out());
     }
 
-    private static void write(JsonGenerator json, List<Row> rows, List<String> warnings) throws IOException {
+    private static void write(JsonGenerator json, List<Row> rows, List<String> warnings) {
         json.writeStartObject();
-        json.writeArrayFieldStart("brokers");
+        json.writeArrayPropertyStart("brokers");
         for (Row row : rows) {
             json.writeStartObject();
-            json.writeStringField("name", row.broker().value());
-            json.writeObjectField("id", row.id().map(BrokerId::value).orElse(null));
-            json.writeStringField("registered", row.registered().value());
-            json.writeStringField("outer", row.outer().map(HostPort::toString).orElse(null));
+            json.writeStringProperty("name", row.broker().value());
+            JsonValues.write(json, "id", row.id().map(BrokerId::value).orElse(null));
+            json.writeStringProperty("registered", row.registered().value());
+            json.writeStringProperty(
+                    "outer", row.outer().map(HostPort::toString).orElse(null));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,22 +1,22 @@
 package io.github.raftns.cli.command.brokers;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.cli.topics.DrainWait.Count;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Remainder;
 import io.github.raftns.cli.topics.Remainder.Effect;
 import io.github.raftns.rpc.model.BrokerName;
-import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the messages that {@code ns drain --wait} finds on a broker, and whether the broker may stop. */
 final class BacklogPrinter {
@@ -117,21 +117,21 @@ final class BacklogPrinter {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Remainder.Kind.class)));
     }
 
-    static void writeFields(JsonGenerator json, Count count) throws IOException {
-        json.writeBooleanField("mayStop", count.mayStop());
+    static void writeFields(JsonGenerator json, Count count) {
+        json.writeBooleanProperty("mayStop", count.mayStop());
         write(json, "left", count.left());
         write(json, "waived", count.waived());
     }
 
-    private static void write(JsonGenerator json, String name, List<Remainder> remainders) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void write(JsonGenerator json, String name, List<Remainder> remainders) {
+        json.writeArrayPropertyStart(name);
         for (Remainder each : remainders) {
             json.writeStartObject();
-            json.writeStringField("kind", each.kind().toString());
-            json.writeObjectField("messages", each.kind().effect == Effect.COUNTED ? each.messages() : null);
+            json.writeStringProperty("kind", each.kind().toString());
+            JsonValues.write(json, "messages", each.kind().effect == Effect.COUNTED ? each.messages() : null);
             Json.textOrNull(json, "topic", each.topic());
             Json.textOrNull(json, "group", each.group());
-            json.writeStringField("advice", each.advice());
+            json.writeStringProperty("advice", each.advice());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.brokers;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
@@ -13,12 +12,12 @@ import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
@@ -71,13 +70,13 @@ record BrokerDetails(String name, BrokerTable table, List<LostBroker> lost, List
         }
     }
 
-    void write(JsonGenerator json, long now) throws IOException {
+    void write(JsonGenerator json, long now) {
         json.writeStartObject();
-        json.writeStringField("name", name);
+        json.writeStringProperty("name", name);
         Json.texts(json, "states", states());
-        json.writeNumberField("topics", topics());
+        json.writeNumberProperty("topics", topics());
         BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
-        json.writeArrayFieldStart("members");
+        json.writeArrayPropertyStart("members");
         BrokerRows.writeReplicas(json, table, lost, now);
         json.writeEndArray();
         Json.messages(json, "events", events);

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.brokers;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
@@ -11,7 +10,6 @@ import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the rows of a list of brokers, as text or JSON. */
 final class BrokerRows {
@@ -122,12 +121,12 @@ final class BrokerRows {
         return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
     }
 
-    static void write(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) throws IOException {
+    static void write(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) {
         json.writeStartArray();
         writeReplicas(json, brokers, lost, now);
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             json.writeStartObject();
-            json.writeStringField("name", mask.getBrokerName());
+            json.writeStringProperty("name", mask.getBrokerName());
             writeMask(json, mask, now);
             json.writeEndObject();
         }
@@ -135,77 +134,75 @@ final class BrokerRows {
     }
 
     /** Writes an object for each registered broker, and then one without {@code address} for each other replica. */
-    static void writeReplicas(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now)
-            throws IOException {
+    static void writeReplicas(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
         for (BrokerRow row : brokers.getBrokersList()) {
             json.writeStartObject();
             writeFields(json, row, brokers, now);
             if (replicaIds.containsKey(row)) {
-                json.writeNumberField("replica", replicaIds.get(row));
+                json.writeNumberProperty("replica", replicaIds.get(row));
             }
             json.writeEndObject();
         }
         for (GroupReplica unregistered : GroupReplica.unregistered(brokers)) {
             json.writeStartObject();
-            json.writeStringField("cluster", unregistered.group().getCluster());
-            json.writeStringField("name", unregistered.group().getName());
-            json.writeStringField("replicaAddress", unregistered.replica().getAddress());
-            json.writeNumberField("replica", unregistered.replica().getId());
-            json.writeStringField("state", unregistered.state().toString());
+            json.writeStringProperty("cluster", unregistered.group().getCluster());
+            json.writeStringProperty("name", unregistered.group().getName());
+            json.writeStringProperty("replicaAddress", unregistered.replica().getAddress());
+            json.writeNumberProperty("replica", unregistered.replica().getId());
+            json.writeStringProperty("state", unregistered.state().toString());
             json.writeEndObject();
         }
         for (LostBroker broker : lost) {
             json.writeStartObject();
-            json.writeStringField("name", broker.getName());
-            json.writeStringField("state", "lost");
-            json.writeFieldName("lost");
+            json.writeStringProperty("name", broker.getName());
+            json.writeStringProperty("state", "lost");
+            json.writeName("lost");
             MessageJson.write(json, broker);
             json.writeEndObject();
         }
     }
 
-    private static void writeFields(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now)
-            throws IOException {
-        json.writeStringField("cluster", row.getCluster());
-        json.writeStringField("name", row.getName());
-        json.writeNumberField("id", row.getId());
-        json.writeStringField("address", row.getAddress());
-        json.writeNumberField("epoch", row.getEpoch());
-        json.writeObjectFieldStart("dataVersion");
-        json.writeNumberField("stateVersion", row.getDataStateVersion());
-        json.writeNumberField("timestamp", row.getDataTimestamp());
-        json.writeNumberField("counter", row.getDataCounter());
+    private static void writeFields(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now) {
+        json.writeStringProperty("cluster", row.getCluster());
+        json.writeStringProperty("name", row.getName());
+        json.writeNumberProperty("id", row.getId());
+        json.writeStringProperty("address", row.getAddress());
+        json.writeNumberProperty("epoch", row.getEpoch());
+        json.writeObjectPropertyStart("dataVersion");
+        json.writeNumberProperty("stateVersion", row.getDataStateVersion());
+        json.writeNumberProperty("timestamp", row.getDataTimestamp());
+        json.writeNumberProperty("counter", row.getDataCounter());
         json.writeEndObject();
-        json.writeStringField("haAddress", row.getHaAddress());
-        json.writeNumberField("heartbeatTimeoutMillis", row.getHeartbeatTimeoutMillis());
-        json.writeStringField("zone", row.getZone());
-        json.writeBooleanField("actingMaster", row.getActingMaster());
-        json.writeNumberField("topics", row.getTopics());
+        json.writeStringProperty("haAddress", row.getHaAddress());
+        json.writeNumberProperty("heartbeatTimeoutMillis", row.getHeartbeatTimeoutMillis());
+        json.writeStringProperty("zone", row.getZone());
+        json.writeBooleanProperty("actingMaster", row.getActingMaster());
+        json.writeNumberProperty("topics", row.getTopics());
         BrokerSkippedTopics.write(json, row);
-        json.writeNumberField("leaseLeftMillis", row.getLeaseLeftMillis());
-        json.writeNumberField("heardAgeMillis", row.getHeardAgeMillis());
-        json.writeStringField("heardBy", row.getHeardBy());
-        json.writeBooleanField("pathProven", row.getPathProven());
-        json.writeBooleanField("answersOnChannel", row.getAnswersOnChannel());
-        json.writeStringField("notes", row.getNotes());
-        json.writeBooleanField("fenced", row.getFenced());
+        json.writeNumberProperty("leaseLeftMillis", row.getLeaseLeftMillis());
+        json.writeNumberProperty("heardAgeMillis", row.getHeardAgeMillis());
+        json.writeStringProperty("heardBy", row.getHeardBy());
+        json.writeBooleanProperty("pathProven", row.getPathProven());
+        json.writeBooleanProperty("answersOnChannel", row.getAnswersOnChannel());
+        json.writeStringProperty("notes", row.getNotes());
+        json.writeBooleanProperty("fenced", row.getFenced());
         if (row.getFenced()) {
-            json.writeNumberField("fencedSinceMillis", row.getFencedSinceMillis());
-            json.writeStringField("fenceCause", row.getFenceCause());
-            json.writeStringField("fenceReason", row.getFenceReason());
+            json.writeNumberProperty("fencedSinceMillis", row.getFencedSinceMillis());
+            json.writeStringProperty("fenceCause", row.getFenceCause());
+            json.writeStringProperty("fenceReason", row.getFenceReason());
         }
-        json.writeStringField("noFenceReason", row.getNoFenceReason());
+        json.writeStringProperty("noFenceReason", row.getNoFenceReason());
         writeMask(json, Masks.of(row, brokers), now);
     }
 
-    static void writeMask(JsonGenerator json, WriteMask mask, long now) throws IOException {
+    static void writeMask(JsonGenerator json, WriteMask mask, long now) {
         long sinceMillis = mask.getSinceMillis();
-        json.writeNumberField("maskSinceMillis", sinceMillis);
+        json.writeNumberProperty("maskSinceMillis", sinceMillis);
         if (sinceMillis != 0) {
-            json.writeStringField("maskSince", Masks.since(sinceMillis));
-            json.writeNumberField("maskAgeMillis", Ages.of(sinceMillis, now));
+            json.writeStringProperty("maskSince", Masks.since(sinceMillis));
+            json.writeNumberProperty("maskAgeMillis", Ages.of(sinceMillis, now));
         }
-        json.writeBooleanField("drained", mask.getDrained());
+        json.writeBooleanProperty("drained", mask.getDrained());
     }
 }

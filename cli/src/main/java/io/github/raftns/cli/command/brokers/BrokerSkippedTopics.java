@@ -1,14 +1,13 @@
 package io.github.raftns.cli.command.brokers;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
-import java.io.IOException;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
 
 /** Collects and prints, for {@code ns brokers}, the topics that brokers report but that cannot be stored. */
 final class BrokerSkippedTopics {
@@ -49,12 +48,12 @@ final class BrokerSkippedTopics {
         table.printTo(ns.out());
     }
 
-    static void write(JsonGenerator json, BrokerRow row) throws IOException {
-        json.writeArrayFieldStart("skippedTopics");
+    static void write(JsonGenerator json, BrokerRow row) {
+        json.writeArrayPropertyStart("skippedTopics");
         for (SkippedTopicRow topic : row.getSkippedTopicsList()) {
             json.writeStartObject();
-            json.writeStringField("name", topic.getName());
-            json.writeStringField("reason", topic.getReason());
+            json.writeStringProperty("name", topic.getName());
+            json.writeStringProperty("reason", topic.getReason());
             json.writeEndObject();
         }
         json.writeEndArray();

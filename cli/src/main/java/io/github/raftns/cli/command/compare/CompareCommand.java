@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.compare;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -16,7 +15,6 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeStatus;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +24,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns compare}, which shows whether the cluster can replace running stock NameServers. */
 @Command(
@@ -179,44 +178,43 @@ public final class CompareCommand implements Callable<Integer> {
             List<String> problems,
             int brokers,
             int topics,
-            List<KvNamespace> tables)
-            throws IOException {
+            List<KvNamespace> tables) {
         json.writeStartObject();
-        json.writeBooleanField("equal", differences.isEmpty() && problems.isEmpty());
-        json.writeStringField("node", here.toString());
-        json.writeArrayFieldStart("stock");
+        json.writeBooleanProperty("equal", differences.isEmpty() && problems.isEmpty());
+        json.writeStringProperty("node", here.toString());
+        json.writeArrayPropertyStart("stock");
         for (HostPort each : stock) {
             json.writeString(each.toString());
         }
         json.writeEndArray();
-        json.writeObjectFieldStart("compared");
-        json.writeNumberField("brokerNames", brokers);
-        json.writeNumberField("topics", topics);
-        json.writeArrayFieldStart("namespaces");
+        json.writeObjectPropertyStart("compared");
+        json.writeNumberProperty("brokerNames", brokers);
+        json.writeNumberProperty("topics", topics);
+        json.writeArrayPropertyStart("namespaces");
         for (KvNamespace each : tables) {
             json.writeString(each.value());
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("switches");
+        json.writeArrayPropertyStart("switches");
         for (ClusterSetting each : ClusterSetting.ofStock()) {
             json.writeString(each.key());
         }
         json.writeEndArray();
         json.writeEndObject();
-        json.writeArrayFieldStart("differences");
+        json.writeArrayPropertyStart("differences");
         for (Difference difference : differences) {
             json.writeStartObject();
-            json.writeStringField("stock", difference.stock().toString());
-            json.writeStringField("part", difference.part().toString());
-            json.writeStringField("of", difference.subject());
-            json.writeStringField("what", difference.field());
-            json.writeStringField("atStock", difference.atStock());
-            json.writeStringField("here", difference.here());
-            json.writeStringField("note", difference.note());
+            json.writeStringProperty("stock", difference.stock().toString());
+            json.writeStringProperty("part", difference.part().toString());
+            json.writeStringProperty("of", difference.subject());
+            json.writeStringProperty("what", difference.field());
+            json.writeStringProperty("atStock", difference.atStock());
+            json.writeStringProperty("here", difference.here());
+            json.writeStringProperty("note", difference.note());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("problems");
+        json.writeArrayPropertyStart("problems");
         for (String problem : problems) {
             json.writeString(problem);
         }

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.config;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Converters;
@@ -16,7 +15,6 @@ import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.PropertiesBody;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +24,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns config}, which shows and changes the cluster settings. */
 @Command(
@@ -164,12 +163,12 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(JsonGenerator json, ClusterSetting setting, String value) throws IOException {
+    private static void write(JsonGenerator json, ClusterSetting setting, String value) {
         json.writeStartObject();
-        json.writeStringField("key", setting.key());
-        json.writeBooleanField("value", Boolean.parseBoolean(value));
-        json.writeBooleanField("default", setting.initialValue());
-        json.writeStringField("meaning", setting.meaning());
+        json.writeStringProperty("key", setting.key());
+        json.writeBooleanProperty("value", Boolean.parseBoolean(value));
+        json.writeBooleanProperty("default", setting.initialValue());
+        json.writeStringProperty("meaning", setting.meaning());
         json.writeEndObject();
     }
 }

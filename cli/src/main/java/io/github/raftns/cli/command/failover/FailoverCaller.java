@@ -118,7 +118,7 @@ final class FailoverCaller {
         if (ns.json()) {
             Json.print(ns.out(), json -> {
                 json.writeStartObject();
-                json.writeArrayFieldStart("groups");
+                json.writeArrayPropertyStart("groups");
                 for (FailoverStatus group : groups) {
                     MessageJson.write(json, group);
                 }

@@ -1,14 +1,13 @@
 package io.github.raftns.cli.command.inspect;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.OfflineDirectory.Backup;
 import io.github.raftns.rpc.offline.OfflineDirectory.Coverage;
 import io.github.raftns.rpc.offline.OfflineDirectory.Entry;
 import io.github.raftns.rpc.offline.OfflineDirectory.Row;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +34,15 @@ final class InspectPrinter {
     /** Returns whether the output is still open. */
     boolean printEntry(Entry entry) {
         return printLine(entry.index() + " term=" + entry.term() + " " + entry.type(), entry.fields(), json -> {
-            json.writeNumberField("index", entry.index());
-            json.writeNumberField("term", entry.term());
-            json.writeStringField("type", entry.type());
+            json.writeNumberProperty("index", entry.index());
+            json.writeNumberProperty("term", entry.term());
+            json.writeStringProperty("type", entry.type());
         });
     }
 
     /** Returns whether the output is still open. */
     boolean printRow(Row row) {
-        return printLine(text(row.key()), row.fields(), json -> json.writeStringField("key", row.key()));
+        return printLine(text(row.key()), row.fields(), json -> json.writeStringProperty("key", row.key()));
     }
 
     private boolean printLine(String textStart, Map<String, Object> fields, Json.Writing jsonStart) {
@@ -52,8 +51,8 @@ final class InspectPrinter {
             Json.print(ns.out(), json -> {
                 json.writeStartObject();
                 jsonStart.to(json);
-                json.writeFieldName("fields");
-                write(json, fields);
+                json.writeName("fields");
+                JsonValues.write(json, fields);
                 json.writeEndObject();
             });
         } else {
@@ -71,16 +70,16 @@ final class InspectPrinter {
         }
         Json.print(ns.out(), json -> {
             json.writeStartObject();
-            json.writeStringField("file", file.toString());
-            json.writeNumberField("bytes", backup.bytes());
-            json.writeNumberField("rows", backup.rows());
-            json.writeStringField("historyId", backup.historyId().toString());
-            json.writeNumberField("index", coverage.index());
-            json.writeStringField("digest", backup.digest());
+            json.writeStringProperty("file", file.toString());
+            json.writeNumberProperty("bytes", backup.bytes());
+            json.writeNumberProperty("rows", backup.rows());
+            json.writeStringProperty("historyId", backup.historyId().toString());
+            json.writeNumberProperty("index", coverage.index());
+            json.writeStringProperty("digest", backup.digest());
             Json.textOrNull(
                     json, "store", coverage.store().map(Object::toString).orElse(""));
-            json.writeNumberField("entriesApplied", coverage.index() - coverage.storedIndex());
-            json.writeNumberField("entriesLeftOut", Math.max(0, coverage.lastLogIndex() - coverage.index()));
+            json.writeNumberProperty("entriesApplied", coverage.index() - coverage.storedIndex());
+            json.writeNumberProperty("entriesLeftOut", Math.max(0, coverage.lastLogIndex() - coverage.index()));
             json.writeEndObject();
         });
     }
@@ -125,24 +124,5 @@ final class InspectPrinter {
         }
         String text = value.toString();
         return BRACKET_OR_COMMA.matcher(text).find() ? Printable.quoted(text) : Printable.field(text);
-    }
-
-    static void write(JsonGenerator json, Object value) throws IOException {
-        if (value instanceof Map<?, ?> fields) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                json.writeFieldName(field.getKey().toString());
-                write(json, field.getValue());
-            }
-            json.writeEndObject();
-        } else if (value instanceof List<?> list) {
-            json.writeStartArray();
-            for (Object element : list) {
-                write(json, element);
-            }
-            json.writeEndArray();
-        } else {
-            json.writeObject(value);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.inspect;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.DirectorySummary;
 import io.github.raftns.rpc.offline.DirectorySummary.Identity;
@@ -15,13 +15,13 @@ import io.github.raftns.rpc.offline.OfflineDirectory;
 import io.github.raftns.rpc.offline.OfflineDirectory.Coverage;
 import io.github.raftns.rpc.offline.OfflineDirectory.State;
 import io.github.raftns.rpc.offline.OfflineFailure;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Prints what {@code ns inspect} shows without options.
@@ -112,12 +112,12 @@ record InspectSummary(
         return table;
     }
 
-    private void write(JsonGenerator json) throws IOException {
+    private void write(JsonGenerator json) {
         Optional<Identity> identity = parts.identity();
         Optional<LogRange> log = parts.log().filter(range -> !range.isEmpty());
         json.writeStartObject();
-        json.writeStringField("directory", path.toString());
-        json.writeStringField("condition", condition());
+        json.writeStringProperty("directory", path.toString());
+        json.writeStringProperty("condition", condition());
         writeOrNull(json, "format", identity.map(Identity::format));
         writeOrNull(json, "nodeId", identity.map(Identity::nodeId));
         writeOrNull(json, "incarnation", identity.flatMap(Identity::incarnation).map(UUID::toString));
@@ -128,42 +128,42 @@ record InspectSummary(
         Json.textOrNull(json, "votedFor", parts.vote().map(Vote::votedFor).orElse(""));
         writeOrNull(json, "firstLogIndex", log.map(LogRange::firstIndex));
         writeOrNull(json, "lastLogIndex", log.map(LogRange::lastIndex));
-        json.writeArrayFieldStart("stores");
+        json.writeArrayPropertyStart("stores");
         for (Store store : parts.stores()) {
             writeStore(json, store);
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("unreadableStores");
+        json.writeArrayPropertyStart("unreadableStores");
         for (UnreadableStore store : parts.unreadableStores()) {
             json.writeStartObject();
-            json.writeStringField("name", store.kind().toString());
-            json.writeStringField("path", store.path().toString());
+            json.writeStringProperty("name", store.kind().toString());
+            json.writeStringProperty("path", store.path().toString());
             json.writeEndObject();
         }
         json.writeEndArray();
         writeOrNull(json, "store", coverage.flatMap(Coverage::store).map(Object::toString));
-        json.writeFieldName("rows");
-        InspectPrinter.write(json, rows);
+        json.writeName("rows");
+        JsonValues.write(json, rows);
         Json.texts(json, "setAside", texts(parts.formerContent()));
         Json.texts(json, "problems", problems);
         json.writeEndObject();
     }
 
-    private static void writeStore(JsonGenerator json, Store store) throws IOException {
+    private static void writeStore(JsonGenerator json, Store store) {
         json.writeStartObject();
-        json.writeStringField("name", store.kind().toString());
-        json.writeNumberField("index", store.index());
-        json.writeNumberField("term", store.term());
-        json.writeStringField("digest", store.digest());
-        json.writeBooleanField("verified", store.verified());
-        json.writeNumberField("featureLevel", store.featureLevel());
+        json.writeStringProperty("name", store.kind().toString());
+        json.writeNumberProperty("index", store.index());
+        json.writeNumberProperty("term", store.term());
+        json.writeStringProperty("digest", store.digest());
+        json.writeBooleanProperty("verified", store.verified());
+        json.writeNumberProperty("featureLevel", store.featureLevel());
         Json.texts(json, "members", store.members());
-        json.writeStringField("path", store.path().toString());
+        json.writeStringProperty("path", store.path().toString());
         json.writeEndObject();
     }
 
-    private static void writeOrNull(JsonGenerator json, String name, Optional<?> value) throws IOException {
-        json.writeObjectField(name, value.orElse(null));
+    private static void writeOrNull(JsonGenerator json, String name, Optional<?> value) {
+        JsonValues.write(json, name, value.orElse(null));
     }
 
     private static List<String> texts(List<?> values) {

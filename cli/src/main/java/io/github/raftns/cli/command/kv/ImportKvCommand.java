@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.kv;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -11,7 +10,6 @@ import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns import-kv}, which imports the key-value configuration of a stock NameServer. */
 @Command(
@@ -131,27 +130,27 @@ public final class ImportKvCommand implements Callable<Integer> {
                 + (dryRun ? " (nothing was written; asked " : " (") + address + ")");
     }
 
-    private void write(JsonGenerator json, HostPort address, KvImport plan, KvFile read) throws IOException {
+    private void write(JsonGenerator json, HostPort address, KvImport plan, KvFile read) {
         json.writeStartObject();
-        json.writeStringField("file", file.toString());
-        json.writeStringField("node", address.toString());
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeObjectFieldStart("counts");
+        json.writeStringProperty("file", file.toString());
+        json.writeStringProperty("node", address.toString());
+        json.writeBooleanProperty("dryRun", dryRun);
+        json.writeObjectPropertyStart("counts");
         for (KvImport.Outcome outcome : KvImport.Outcome.values()) {
-            json.writeNumberField(outcome.name().toLowerCase(Locale.ROOT), plan.count(outcome));
+            json.writeNumberProperty(outcome.name().toLowerCase(Locale.ROOT), plan.count(outcome));
         }
-        json.writeNumberField("without_value", read.nulls().size());
+        json.writeNumberProperty("without_value", read.nulls().size());
         json.writeEndObject();
-        json.writeArrayFieldStart("items");
+        json.writeArrayPropertyStart("items");
         for (KvImport.Item item : plan.items()) {
             json.writeStartObject();
-            json.writeStringField("namespace", item.key().namespace().value());
-            json.writeStringField("key", item.key().key());
-            json.writeStringField("value", item.value().text());
-            json.writeStringField("here", item.here());
-            json.writeStringField("what", item.outcome().text(dryRun));
+            json.writeStringProperty("namespace", item.key().namespace().value());
+            json.writeStringProperty("key", item.key().key());
+            json.writeStringProperty("value", item.value().text());
+            json.writeStringProperty("here", item.here());
+            json.writeStringProperty("what", item.outcome().text(dryRun));
             if (!item.problem().isEmpty()) {
-                json.writeStringField("problem", item.problem());
+                json.writeStringProperty("problem", item.problem());
             }
             json.writeEndObject();
         }

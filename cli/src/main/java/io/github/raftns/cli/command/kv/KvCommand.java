@@ -72,11 +72,11 @@ public final class KvCommand {
             }
             Json.print(ns.out(), json -> {
                 json.writeStartObject();
-                json.writeStringField("namespace", namespace.value());
-                json.writeStringField("key", key);
-                json.writeStringField("value", value);
+                json.writeStringProperty("namespace", namespace.value());
+                json.writeStringProperty("key", key);
+                json.writeStringProperty("value", value);
                 if (written.isPresent()) {
-                    json.writeNumberField("index", written.get().index().value());
+                    json.writeNumberProperty("index", written.get().index().value());
                 }
                 json.writeEndObject();
             });
@@ -241,7 +241,7 @@ public final class KvCommand {
                 Json.print(ns.out(), json -> {
                     json.writeStartObject();
                     for (Map.Entry<String, String> item : items.entrySet()) {
-                        json.writeStringField(item.getKey(), item.getValue());
+                        json.writeStringProperty(item.getKey(), item.getValue());
                     }
                     json.writeEndObject();
                 });

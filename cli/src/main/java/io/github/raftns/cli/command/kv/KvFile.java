@@ -1,10 +1,5 @@
 package io.github.raftns.cli.command.kv;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.json.LenientJson;
@@ -24,6 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * Reads the {@code kvConfig.json} of a stock NameServer: {@code {"configTable":{"namespace":{"key":"value"}}}}. The
@@ -46,13 +46,11 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         FileText text = TextFile.decode(bytes(file), file.toString());
         try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
             return new Reading(json).file().requireCertain(text, file);
-        } catch (JsonEOFException end) {
+        } catch (UnexpectedEndOfInputException end) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
-        } catch (JsonProcessingException wrong) {
+        } catch (JacksonException wrong) {
             throw new CliFailure(file + ": " + JsonProblem.of(wrong) + "; expected: " + FORM + olderCopy(file));
-        } catch (IOException unreadable) {
-            throw new CliFailure(file + ": cannot be read: " + unreadable.getMessage());
         }
     }
 
@@ -102,7 +100,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         return this;
     }
 
-    private static String place(JsonLocation location) {
+    private static String place(TokenStreamLocation location) {
         return "line " + location.getLineNr() + ", column " + location.getColumnNr();
     }
 
@@ -116,10 +114,10 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             this.json = json;
         }
 
-        KvFile file() throws IOException {
+        KvFile file() {
             boolean said = false;
             expectObject(json.nextToken(), "the file");
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 boolean table = json.currentName().equals("configTable");
                 JsonToken value = json.nextToken();
                 if (!table) {
@@ -139,8 +137,8 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             return new KvFile(items, nulls);
         }
 
-        private void namespaces() throws IOException {
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+        private void namespaces() {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String namespace = json.currentName();
                 JsonToken value = json.nextToken();
                 if (value != JsonToken.VALUE_NULL) {
@@ -150,21 +148,21 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             }
         }
 
-        private void items(String namespace) throws IOException {
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+        private void items(String namespace) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String key = json.currentName();
                 JsonToken value = json.nextToken();
                 if (value == JsonToken.VALUE_NULL) {
                     nulls.add(namespace + "/" + key);
                 } else if (value.isScalarValue()) {
-                    item(namespace, key, json.getText());
+                    item(namespace, key, json.getString());
                 } else {
                     throw wrong("the value of '" + key + "' in namespace '" + namespace + "' is not a text");
                 }
             }
         }
 
-        private void item(String namespace, String key, String value) throws IOException {
+        private void item(String namespace, String key, String value) {
             try {
                 items.put(new KvKey(new KvNamespace(namespace), key), new KvValue(value));
             } catch (IllegalArgumentException unfit) {
@@ -173,13 +171,13 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             }
         }
 
-        private void expectObject(JsonToken token, String what) throws JsonProcessingException {
+        private void expectObject(JsonToken token, String what) {
             if (token != JsonToken.START_OBJECT) {
                 throw wrong(what + (token == null ? " is blank" : " is not an object"));
             }
         }
 
-        private JsonProcessingException wrong(String message) {
+        private JacksonException wrong(String message) {
             return new Unfit(message, json.currentLocation());
         }
     }
@@ -190,11 +188,11 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     }
 
     /** Reports valid JSON that has the wrong structure or an invalid item. */
-    private static final class Unfit extends JsonProcessingException {
+    private static final class Unfit extends JacksonException {
         private static final long serialVersionUID = 1L;
 
-        Unfit(String message, JsonLocation where) {
-            super(message, where);
+        Unfit(String message, TokenStreamLocation where) {
+            super(message, where, null);
         }
     }
 }

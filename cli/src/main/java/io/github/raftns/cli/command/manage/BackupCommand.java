@@ -118,14 +118,14 @@ public final class BackupCommand implements Callable<Integer> {
         }
         Json.print(ns.out(), json -> {
             json.writeStartObject();
-            json.writeStringField("file", file.toString());
-            json.writeNumberField("bytes", backup.getBytes());
-            json.writeNumberField("rows", backup.getRows());
-            json.writeStringField("historyId", backup.getHistoryId());
-            json.writeNumberField("index", backup.getIndex());
-            json.writeStringField("digest", backup.getDigest());
-            json.writeStringField("address", node.toString());
-            json.writeBooleanField("stale", stale);
+            json.writeStringProperty("file", file.toString());
+            json.writeNumberProperty("bytes", backup.getBytes());
+            json.writeNumberProperty("rows", backup.getRows());
+            json.writeStringProperty("historyId", backup.getHistoryId());
+            json.writeNumberProperty("index", backup.getIndex());
+            json.writeStringProperty("digest", backup.getDigest());
+            json.writeStringProperty("address", node.toString());
+            json.writeBooleanProperty("stale", stale);
             json.writeEndObject();
         });
     }

@@ -65,9 +65,9 @@ final class MemberAddCommand implements Callable<Integer> {
         Map<String, String> settings = settings(reply.getCluster());
         if (ns.json()) {
             Summaries.printJson(ns, reply, json -> {
-                json.writeObjectFieldStart("settings");
+                json.writeObjectPropertyStart("settings");
                 for (Map.Entry<String, String> setting : settings.entrySet()) {
-                    json.writeStringField(setting.getKey(), setting.getValue());
+                    json.writeStringProperty(setting.getKey(), setting.getValue());
                 }
                 json.writeEndObject();
             });

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.manage;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.HttpFallback;
 import io.github.raftns.cli.command.Json;
@@ -12,7 +11,6 @@ import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.RecoverCluster;
 import io.github.raftns.rpc.wire.RecoveryPlan;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,6 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns recover}, which plans or carries out the recovery of a cluster that has lost its majority. */
 @Command(
@@ -106,15 +105,15 @@ public final class RecoverCommand implements Callable<Integer> {
         ns.print(command(plan));
     }
 
-    private void write(JsonGenerator json, RecoveryPlan plan) throws IOException {
-        json.writeObjectFieldStart("plan");
-        json.writeStringField("historyId", plan.getHistoryId());
-        json.writeStringField("source", plan.getSourceId());
-        json.writeNumberField("lastLogTerm", plan.getLastLogTerm());
-        json.writeNumberField("lastLogIndex", plan.getLastLogIndex());
+    private void write(JsonGenerator json, RecoveryPlan plan) {
+        json.writeObjectPropertyStart("plan");
+        json.writeStringProperty("historyId", plan.getHistoryId());
+        json.writeStringProperty("source", plan.getSourceId());
+        json.writeNumberProperty("lastLogTerm", plan.getLastLogTerm());
+        json.writeNumberProperty("lastLogIndex", plan.getLastLogIndex());
         Json.texts(json, "silentVoters", plan.getSilentVotersList());
         Json.texts(json, "mayBeLost", plan.getMayBeLostList());
-        json.writeStringField("command", command(plan));
+        json.writeStringProperty("command", command(plan));
         json.writeEndObject();
     }
 

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.manage;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Survey;
@@ -8,9 +7,9 @@ import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.MemberSummary;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the summary of the cluster that comes with the reply to an administration command. */
 final class Summaries {
@@ -36,9 +35,9 @@ final class Summaries {
     static void printJson(NsContext ns, AdminReply reply, Json.Writing fields) {
         Json.print(ns.out(), json -> {
             json.writeStartObject();
-            json.writeStringField("message", reply.getMessage());
+            json.writeStringProperty("message", reply.getMessage());
             fields.to(json);
-            json.writeFieldName("cluster");
+            json.writeName("cluster");
             if (reply.hasCluster()) {
                 write(json, reply.getCluster());
             } else {
@@ -74,28 +73,28 @@ final class Summaries {
                         : String.valueOf(cluster.getFailuresTolerated())));
     }
 
-    static void write(JsonGenerator json, ClusterSummary cluster) throws IOException {
+    static void write(JsonGenerator json, ClusterSummary cluster) {
         json.writeStartObject();
-        json.writeStringField("clusterId", cluster.getClusterId());
+        json.writeStringProperty("clusterId", cluster.getClusterId());
         Json.textOrNull(json, "historyId", cluster.getHistoryId());
         Json.textOrNull(json, "leader", cluster.getLeaderId());
-        json.writeNumberField("failuresTolerated", cluster.getFailuresTolerated());
-        json.writeNumberField("featureLevel", cluster.getFeatureLevel());
-        json.writeArrayFieldStart("members");
+        json.writeNumberProperty("failuresTolerated", cluster.getFailuresTolerated());
+        json.writeNumberProperty("featureLevel", cluster.getFeatureLevel());
+        json.writeArrayPropertyStart("members");
         for (MemberSummary member : members(cluster)) {
             json.writeStartObject();
-            json.writeStringField("node", member.getNodeId());
-            json.writeStringField("address", member.getRemotingAddress());
-            json.writeStringField("raftAddress", member.getRaftAddress());
-            json.writeStringField("wantedRole", member.getWantedRole());
+            json.writeStringProperty("node", member.getNodeId());
+            json.writeStringProperty("address", member.getRemotingAddress());
+            json.writeStringProperty("raftAddress", member.getRaftAddress());
+            json.writeStringProperty("wantedRole", member.getWantedRole());
             Json.textOrNull(json, "heldRole", member.getHeldRole());
-            json.writeStringField("state", member.getState());
+            json.writeStringProperty("state", member.getState());
             Json.textOrNull(json, "incarnation", member.getIncarnation());
             Json.textOrNull(json, "version", member.getVersion());
-            json.writeNumberField("supportedFeatureLevel", member.getSupportedFeatureLevel());
-            json.writeNumberField("lastLogTerm", member.getLastLogTerm());
-            json.writeNumberField("lastLogIndex", member.getLastLogIndex());
-            json.writeNumberField("lag", member.getLag());
+            json.writeNumberProperty("supportedFeatureLevel", member.getSupportedFeatureLevel());
+            json.writeNumberProperty("lastLogTerm", member.getLastLogTerm());
+            json.writeNumberProperty("lastLogIndex", member.getLastLogIndex());
+            json.writeNumberProperty("lag", member.getLag());
             Json.textOrNull(json, "detail", member.getDetail());
             json.writeEndObject();
         }

@@ -1,16 +1,15 @@
 package io.github.raftns.cli.command.manage;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.MemberSummary;
-import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns upgrade status}, which shows the feature level and what each member supports. */
 @Command(
@@ -69,18 +68,18 @@ final class UpgradeStatusCommand implements Callable<Integer> {
                 : "finalizing is not due: no member supports a higher level";
     }
 
-    private static void write(JsonGenerator json, ClusterSummary cluster) throws IOException {
+    private static void write(JsonGenerator json, ClusterSummary cluster) {
         json.writeStartObject();
-        json.writeNumberField("featureLevel", cluster.getFeatureLevel());
-        json.writeNumberField("supportedFeatureLevel", cluster.getSupportedFeatureLevel());
-        json.writeBooleanField("finalizeDue", due(cluster));
-        json.writeArrayFieldStart("members");
+        json.writeNumberProperty("featureLevel", cluster.getFeatureLevel());
+        json.writeNumberProperty("supportedFeatureLevel", cluster.getSupportedFeatureLevel());
+        json.writeBooleanProperty("finalizeDue", due(cluster));
+        json.writeArrayPropertyStart("members");
         for (MemberSummary member : Summaries.members(cluster)) {
             json.writeStartObject();
-            json.writeStringField("node", member.getNodeId());
+            json.writeStringProperty("node", member.getNodeId());
             Json.textOrNull(json, "version", member.getVersion());
-            json.writeNumberField("supportedFeatureLevel", member.getSupportedFeatureLevel());
-            json.writeStringField("state", member.getState());
+            json.writeNumberProperty("supportedFeatureLevel", member.getSupportedFeatureLevel());
+            json.writeStringProperty("state", member.getState());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -82,8 +82,8 @@ public final class ProxyCommand implements Callable<Integer> {
                 json.writeStartObject();
                 Json.texts(
                         json, "listen", listen.stream().map(HostPort::toString).toList());
-                json.writeStringField("cluster", cluster);
-                json.writeBooleanField("answered", answered);
+                json.writeStringProperty("cluster", cluster);
+                json.writeBooleanProperty("answered", answered);
                 json.writeEndObject();
             });
         } else {

@@ -65,11 +65,11 @@ final class RouteChangePrinter implements RouteListener {
     private void printJson(long now, long index, String topic, EncodedBody before, EncodedBody after) {
         Json.print(ns.out(), json -> {
             json.writeStartObject();
-            json.writeNumberField("timeMillis", now);
-            json.writeNumberField("index", index);
-            json.writeStringField("topic", topic);
-            json.writeStringField("change", change(before, after));
-            json.writeFieldName("route");
+            json.writeNumberProperty("timeMillis", now);
+            json.writeNumberProperty("index", index);
+            json.writeStringProperty("topic", topic);
+            json.writeStringProperty("change", change(before, after));
+            json.writeName("route");
             json.writeRawValue(after == null ? "null" : Json.text(after));
             json.writeEndObject();
         });

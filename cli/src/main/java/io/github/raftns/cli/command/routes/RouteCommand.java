@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.routes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -29,7 +28,6 @@ import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RouteEntry;
 import io.github.raftns.rpc.wire.TopicExplanation;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +43,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns route}, which shows a topic's route. */
 @Command(
@@ -228,19 +227,18 @@ public final class RouteCommand implements Callable<Integer> {
     }
 
     private static void write(
-            JsonGenerator json, Map<Optional<EncodedBody>, List<HostPort>> groups, List<String> silent)
-            throws IOException {
+            JsonGenerator json, Map<Optional<EncodedBody>, List<HostPort>> groups, List<String> silent) {
         json.writeStartObject();
-        json.writeBooleanField("identical", groups.size() == 1 && silent.isEmpty());
-        json.writeArrayFieldStart("answers");
+        json.writeBooleanProperty("identical", groups.size() == 1 && silent.isEmpty());
+        json.writeArrayPropertyStart("answers");
         for (Map.Entry<Optional<EncodedBody>, List<HostPort>> group : groups.entrySet()) {
             json.writeStartObject();
-            json.writeArrayFieldStart("addresses");
+            json.writeArrayPropertyStart("addresses");
             for (HostPort address : group.getValue()) {
                 json.writeString(address.toString());
             }
             json.writeEndArray();
-            json.writeFieldName("route");
+            json.writeName("route");
             if (group.getKey().isEmpty()) {
                 json.writeNull();
             } else {
@@ -249,7 +247,7 @@ public final class RouteCommand implements Callable<Integer> {
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("problems");
+        json.writeArrayPropertyStart("problems");
         for (String problem : silent) {
             json.writeString(problem);
         }

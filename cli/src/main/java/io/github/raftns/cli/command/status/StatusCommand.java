@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.status;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ControllerPorts;
@@ -17,7 +16,6 @@ import io.github.raftns.cli.command.Timeouts;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.NodeStatus;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +27,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns status}, which shows the status of every node. */
 @Command(
@@ -216,62 +215,62 @@ public final class StatusCommand implements Callable<Integer> {
         return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
     }
 
-    private static void write(JsonGenerator json, Survey survey, Losses losses) throws IOException {
+    private static void write(JsonGenerator json, Survey survey, Losses losses) {
         json.writeStartArray();
         for (Survey.Present node : survey.present()) {
             NodeStatus status = node.status();
             json.writeStartObject();
-            json.writeStringField("node", node.id());
-            json.writeStringField("address", node.address().toString());
-            json.writeBooleanField("reachable", true);
-            json.writeStringField("clusterId", node.clusterId());
+            json.writeStringProperty("node", node.id());
+            json.writeStringProperty("address", node.address().toString());
+            json.writeBooleanProperty("reachable", true);
+            json.writeStringProperty("clusterId", node.clusterId());
             Json.textOrNull(json, "historyId", node.historyId());
-            json.writeNumberField("processId", status.getProcessId());
-            json.writeStringField("version", status.getVersion());
-            json.writeStringField("role", status.getRole());
-            json.writeNumberField("term", status.getTerm());
+            json.writeNumberProperty("processId", status.getProcessId());
+            json.writeStringProperty("version", status.getVersion());
+            json.writeStringProperty("role", status.getRole());
+            json.writeNumberProperty("term", status.getTerm());
             if (status.getLeaderId().isEmpty()) {
-                json.writeNullField("leader");
+                json.writeNullProperty("leader");
             } else {
-                json.writeStringField("leader", status.getLeaderId());
+                json.writeStringProperty("leader", status.getLeaderId());
             }
-            json.writeNumberField("appliedIndex", status.getAppliedIndex());
-            json.writeStringField("digest", status.getDigest());
-            json.writeNumberField("leaderAgeMillis", status.getLeaderAgeMillis());
-            json.writeNumberField("brokers", status.getBrokers());
-            json.writeNumberField("topics", status.getTopics());
-            json.writeBooleanField("voter", node.voter());
+            json.writeNumberProperty("appliedIndex", status.getAppliedIndex());
+            json.writeStringProperty("digest", status.getDigest());
+            json.writeNumberProperty("leaderAgeMillis", status.getLeaderAgeMillis());
+            json.writeNumberProperty("brokers", status.getBrokers());
+            json.writeNumberProperty("topics", status.getTopics());
+            json.writeBooleanProperty("voter", node.voter());
             Json.texts(json, "troubles", status.getTroublesList());
             Json.texts(json, "warnings", status.getWarningsList());
-            json.writeNumberField("fencedBrokers", status.getFencedBrokers());
-            json.writeStringField("accessMode", accessMode(status));
+            json.writeNumberProperty("fencedBrokers", status.getFencedBrokers());
+            json.writeStringProperty("accessMode", accessMode(status));
             Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
-            json.writeStringField("raftTlsMode", raftTlsMode(status));
+            json.writeStringProperty("raftTlsMode", raftTlsMode(status));
             if (status.hasControllerPort()) {
-                json.writeNumberField("controllerPort", status.getControllerPort());
+                json.writeNumberProperty("controllerPort", status.getControllerPort());
             } else {
-                json.writeNullField("controllerPort");
+                json.writeNullProperty("controllerPort");
             }
             Json.texts(json, "groupProblems", status.getGroupProblemsList());
             Json.texts(json, "groupWarnings", status.getGroupWarningsList());
-            json.writeNumberField("outerPort", status.getOuterPort());
+            json.writeNumberProperty("outerPort", status.getOuterPort());
             Json.texts(json, "addressWarnings", status.getAddressWarningsList());
             Json.messages(json, "nameConflicts", status.getNameConflictsList());
-            json.writeFieldName("losses");
+            json.writeName("losses");
             MessageJson.write(json, losses);
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {
             json.writeStartObject();
             if (node.id().isEmpty()) {
-                json.writeNullField("node");
+                json.writeNullProperty("node");
             } else {
-                json.writeStringField("node", node.id());
+                json.writeStringProperty("node", node.id());
             }
-            json.writeStringField("address", node.address());
-            json.writeBooleanField("reachable", false);
-            json.writeBooleanField("refused", node.failure().refused());
-            json.writeStringField("problem", node.problem());
+            json.writeStringProperty("address", node.address());
+            json.writeBooleanProperty("reachable", false);
+            json.writeBooleanProperty("refused", node.failure().refused());
+            json.writeStringProperty("problem", node.problem());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.topics;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
@@ -13,13 +12,13 @@ import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints what {@code ns topics check} finds. It checks one master at a time, since there may be a million rows. */
 final class CheckPrinter {
@@ -183,31 +182,31 @@ final class CheckPrinter {
         return missing.unfinished() ? "unfinished" : "missing";
     }
 
-    private void write(JsonGenerator json, List<String> warnings) throws IOException {
+    private void write(JsonGenerator json, List<String> warnings) {
         json.writeStartObject();
-        json.writeArrayFieldStart("missing");
+        json.writeArrayPropertyStart("missing");
         for (RouteGroup master : masters) {
             for (Missing each : check(master)) {
                 json.writeStartObject();
-                json.writeStringField("cluster", master.cluster().value());
-                json.writeStringField("broker", master.name().value());
-                json.writeStringField("topic", each.topic().value());
-                json.writeStringField("state", state(each));
-                json.writeStringField(
+                json.writeStringProperty("cluster", master.cluster().value());
+                json.writeStringProperty("broker", master.name().value());
+                json.writeStringProperty("topic", each.topic().value());
+                json.writeStringProperty("state", state(each));
+                json.writeStringProperty(
                         "source", each.source().map(BrokerName::value).orElse(null));
                 json.writeEndObject();
             }
         }
         json.writeEndArray();
         Json.texts(json, "commands", commands());
-        json.writeArrayFieldStart("settings");
+        json.writeArrayPropertyStart("settings");
         for (SettingsComparison.UnequalSetting difference : settings.differences()) {
             for (Map.Entry<String, List<BrokerName>> value :
                     difference.masters().entrySet()) {
                 json.writeStartObject();
-                json.writeStringField("cluster", difference.cluster().value());
-                json.writeStringField("key", difference.setting().toString());
-                json.writeStringField("value", value.getKey());
+                json.writeStringProperty("cluster", difference.cluster().value());
+                json.writeStringProperty("key", difference.setting().toString());
+                json.writeStringProperty("value", value.getKey());
                 Json.texts(
                         json,
                         "brokers",

@@ -2,7 +2,6 @@ package io.github.raftns.cli.command.topics;
 
 import static io.github.raftns.cli.topics.Phrases.count;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
@@ -12,7 +11,6 @@ import io.github.raftns.cli.topics.SpreadRequest;
 import io.github.raftns.cli.topics.SpreadResult;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the plans and the results of {@code ns topics spread}. With {@code --json}, each target is one document. */
 record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans, Duration consumerWait) {
@@ -205,24 +204,23 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
                 + (result.left().isEmpty() ? "." : ", but not all:");
     }
 
-    private void write(JsonGenerator json, SpreadPlan plan, Optional<SpreadResult> result, List<String> left)
-            throws IOException {
+    private void write(JsonGenerator json, SpreadPlan plan, Optional<SpreadResult> result, List<String> left) {
         json.writeStartObject();
-        json.writeStringField("from", request.source().value());
-        json.writeStringField("to", plan.target().value());
-        json.writeBooleanField("applied", result.isPresent());
-        json.writeArrayFieldStart("topics");
+        json.writeStringProperty("from", request.source().value());
+        json.writeStringProperty("to", plan.target().value());
+        json.writeBooleanProperty("applied", result.isPresent());
+        json.writeArrayPropertyStart("topics");
         for (SpreadPlan.Entry entry : plan.topics()) {
             json.writeStartObject();
-            json.writeStringField("topic", entry.topic().value());
-            json.writeStringField("action", code(entry.action()));
-            json.writeStringField(
+            json.writeStringProperty("topic", entry.topic().value());
+            json.writeStringProperty("action", code(entry.action()));
+            json.writeStringProperty(
                     "cause", entry.reason().map(reason -> code(reason.cause())).orElse(null));
-            json.writeStringField(
+            json.writeStringProperty(
                     "reason", entry.reason().map(SpreadPlan.Reason::text).orElse(null));
-            json.writeNumberField("queues", entry.queues());
+            json.writeNumberProperty("queues", entry.queues());
             Json.texts(json, "groups", entry.groups());
-            json.writeStringField(
+            json.writeStringProperty(
                     "outcome",
                     result.map(done -> done.outcomes().get(entry.topic()))
                             .map(SpreadPrinter::code)
@@ -232,13 +230,13 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
         json.writeEndArray();
         Json.texts(json, "groups", plan.groups());
         Json.texts(json, "overwrittenGroups", plan.overwrittenGroups());
-        json.writeArrayFieldStart("offsets");
+        json.writeArrayPropertyStart("offsets");
         for (SpreadPlan.FirstOffsets first : plan.offsets()) {
             json.writeStartObject();
-            json.writeStringField("topic", first.topic().value());
-            json.writeStringField("group", first.group());
-            json.writeNumberField("queues", first.byQueue().size());
-            json.writeNumberField("messages", first.messages());
+            json.writeStringProperty("topic", first.topic().value());
+            json.writeStringProperty("group", first.group());
+            json.writeNumberProperty("queues", first.byQueue().size());
+            json.writeNumberProperty("messages", first.messages());
             json.writeEndObject();
         }
         json.writeEndArray();

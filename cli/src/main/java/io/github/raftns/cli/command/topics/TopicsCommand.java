@@ -1,8 +1,5 @@
 package io.github.raftns.cli.command.topics;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
@@ -20,7 +17,6 @@ import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +31,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Implements {@code ns topics}, which lists all topics, and holds what its subcommands share. */
 @Command(
@@ -143,21 +144,21 @@ public final class TopicsCommand implements Callable<Integer> {
         }
         try {
             read(answer.value()).forEach(ns::print);
-        } catch (IOException unreadable) {
+        } catch (JacksonException unreadable) {
             throw new CliFailure(answer.address() + ": its answer is not a topic list: " + JsonProblem.of(unreadable));
         }
         return 0;
     }
 
-    private static SortedSet<String> read(EncodedBody body) throws IOException {
+    private static SortedSet<String> read(EncodedBody body) {
         SortedSet<String> topics = new TreeSet<>();
-        try (JsonParser json = new JsonFactory().createParser(body.toByteArray())) {
+        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), body.toByteArray())) {
             while (json.nextToken() != null) {
-                boolean inList = json.getParsingContext().inArray()
+                boolean inList = json.streamReadContext().inArray()
                         && "topicList"
-                                .equals(json.getParsingContext().getParent().getCurrentName());
+                                .equals(json.streamReadContext().getParent().currentName());
                 if (inList && json.currentToken() == JsonToken.VALUE_STRING) {
-                    topics.add(json.getText());
+                    topics.add(json.getString());
                 }
             }
         }

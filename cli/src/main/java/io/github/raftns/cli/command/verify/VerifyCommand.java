@@ -1,13 +1,11 @@
 package io.github.raftns.cli.command.verify;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns verify}, which checks that all nodes hold the same state. */
 @Command(
@@ -93,25 +92,25 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(JsonGenerator json, CommonDigest common, DeepComparison recounted, List<String> problems)
-            throws IOException {
+    private static void write(
+            JsonGenerator json, CommonDigest common, DeepComparison recounted, List<String> problems) {
         json.writeStartObject();
-        json.writeBooleanField("equal", problems.isEmpty());
-        json.writeNumberField("index", common.index());
-        json.writeArrayFieldStart("nodes");
+        json.writeBooleanProperty("equal", problems.isEmpty());
+        json.writeNumberProperty("index", common.index());
+        json.writeArrayPropertyStart("nodes");
         for (Map.Entry<Survey.Present, String> entry : common.digests().entrySet()) {
             json.writeStartObject();
-            json.writeStringField("node", entry.getKey().id());
-            json.writeStringField("address", entry.getKey().address().toString());
-            json.writeStringField("digest", entry.getValue());
+            json.writeStringProperty("node", entry.getKey().id());
+            json.writeStringProperty("address", entry.getKey().address().toString());
+            json.writeStringProperty("digest", entry.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();
         if (recounted != null) {
-            json.writeFieldName("deep");
+            json.writeName("deep");
             writeDeep(json, recounted);
         }
-        json.writeArrayFieldStart("problems");
+        json.writeArrayPropertyStart("problems");
         for (String problem : problems) {
             json.writeString(problem);
         }
@@ -119,29 +118,29 @@ public final class VerifyCommand implements Callable<Integer> {
         json.writeEndObject();
     }
 
-    private static void writeDeep(JsonGenerator json, DeepComparison recounted) throws IOException {
+    private static void writeDeep(JsonGenerator json, DeepComparison recounted) {
         json.writeStartObject();
-        json.writeNumberField("index", recounted.index());
-        json.writeArrayFieldStart("nodes");
+        json.writeNumberProperty("index", recounted.index());
+        json.writeArrayPropertyStart("nodes");
         for (var entry : recounted.recounts().entrySet()) {
             json.writeStartObject();
-            json.writeStringField("node", entry.getKey().id());
-            json.writeStringField("running", entry.getValue().getRunningDigest());
-            json.writeStringField("rows", entry.getValue().getRowsDigest());
-            json.writeStringField("view", entry.getValue().getViewDigest());
+            json.writeStringProperty("node", entry.getKey().id());
+            json.writeStringProperty("running", entry.getValue().getRunningDigest());
+            json.writeStringProperty("rows", entry.getValue().getRowsDigest());
+            json.writeStringProperty("view", entry.getValue().getViewDigest());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("rows");
+        json.writeArrayPropertyStart("rows");
         for (DeepComparison.DifferingRow row : recounted.rows()) {
             json.writeStartObject();
-            json.writeStringField("key", row.key());
-            json.writeArrayFieldStart("odd");
+            json.writeStringProperty("key", row.key());
+            json.writeArrayPropertyStart("odd");
             for (DeepComparison.Holder odd : row.odd()) {
                 json.writeStartObject();
-                json.writeStringField("node", odd.node().id());
-                json.writeStringField("source", odd.source().toString());
-                json.writeStringField("digest", row.held().get(odd));
+                json.writeStringProperty("node", odd.node().id());
+                json.writeStringProperty("source", odd.source().toString());
+                json.writeStringProperty("digest", row.held().get(odd));
                 json.writeEndObject();
             }
             json.writeEndArray();

@@ -1,12 +1,11 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Holds a member's successful reply to a native request.
@@ -23,8 +22,8 @@ record Answer(Member member, boolean fromLeader, EncodedBody body) {
         }
     }
 
-    void writeSource(JsonGenerator json) throws IOException {
-        json.writeStringField("answeredBy", member.id().value());
-        json.writeBooleanField("fromLeader", fromLeader);
+    void writeSource(JsonGenerator json) {
+        json.writeStringProperty("answeredBy", member.id().value());
+        json.writeBooleanProperty("fromLeader", fromLeader);
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.inspect.LostBrokers.Departure;
 import io.github.raftns.rpc.codec.MessageJson;
@@ -17,7 +16,6 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.WriteMask;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Selects the rows of {@code /api/brokers} from a list of brokers, and counts the states of all rows. */
 final class BrokerList {
@@ -75,19 +74,19 @@ final class BrokerList {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, BrokerTable table, Map<BrokerIdentity, String> versions) throws IOException {
+    void write(JsonGenerator json, BrokerTable table, Map<BrokerIdentity, String> versions) {
         List<Row> all = rows(table);
         List<Row> matches = all.stream().filter(this::matches).toList();
-        json.writeNumberField("index", table.getIndex());
-        json.writeNumberField("total", all.size());
-        json.writeNumberField(
+        json.writeNumberProperty("index", table.getIndex());
+        json.writeNumberProperty("total", all.size());
+        json.writeNumberProperty(
                 "running",
                 all.stream()
                         .filter(row -> Collections.disjoint(row.states(), NOT_RUNNING))
                         .count());
-        json.writeObjectFieldStart("counts");
+        json.writeObjectPropertyStart("counts");
         for (BrokerState state : BrokerState.values()) {
-            json.writeNumberField(
+            json.writeNumberProperty(
                     state.toString(),
                     all.stream().filter(row -> row.states().contains(state)).count());
         }
@@ -97,13 +96,13 @@ final class BrokerList {
                         row -> row.states().stream().map(BrokerState::toString).collect(Collectors.joining(",")),
                         TreeMap::new,
                         Collectors.counting()));
-        json.writeObjectFieldStart("combinations");
+        json.writeObjectPropertyStart("combinations");
         for (Map.Entry<String, Long> combination : combinations.entrySet()) {
-            json.writeNumberField(combination.getKey(), combination.getValue());
+            json.writeNumberProperty(combination.getKey(), combination.getValue());
         }
         json.writeEndObject();
-        json.writeNumberField("matches", matches.size());
-        json.writeArrayFieldStart("rows");
+        json.writeNumberProperty("matches", matches.size());
+        json.writeArrayPropertyStart("rows");
         for (Row row : matches.subList(0, Math.min(limit, matches.size()))) {
             write(json, row, row.broker().map(BrokerList::identity).map(versions::get));
         }
@@ -157,7 +156,7 @@ final class BrokerList {
                 .toList();
     }
 
-    void writeLost(JsonGenerator json, BrokerTable table, List<Departure> lost) throws IOException {
+    void writeLost(JsonGenerator json, BrokerTable table, List<Departure> lost) {
         List<Departure> all = withoutRows(table, lost);
         List<Departure> matches = all.stream()
                 .filter(left -> isSought(
@@ -165,10 +164,10 @@ final class BrokerList {
                         Stream.of(left.name().value(), left.replica().address().value())))
                 .sorted(Comparator.comparing(left -> left.name().value(), NaturalOrder::compare))
                 .toList();
-        json.writeObjectFieldStart("lost");
-        json.writeNumberField("total", all.size());
-        json.writeNumberField("matches", matches.size());
-        json.writeArrayFieldStart("rows");
+        json.writeObjectPropertyStart("lost");
+        json.writeNumberProperty("total", all.size());
+        json.writeNumberProperty("matches", matches.size());
+        json.writeArrayPropertyStart("rows");
         for (Departure left : matches.subList(0, Math.min(limit, matches.size()))) {
             MessageJson.write(json, left.row());
         }
@@ -242,29 +241,29 @@ final class BrokerList {
                 && texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
     }
 
-    private static void write(JsonGenerator json, Row row, Optional<String> version) throws IOException {
+    private static void write(JsonGenerator json, Row row, Optional<String> version) {
         json.writeStartObject();
-        json.writeStringField("name", row.name());
-        json.writeArrayFieldStart("states");
+        json.writeStringProperty("name", row.name());
+        json.writeArrayPropertyStart("states");
         for (BrokerState state : row.states()) {
             json.writeString(state.toString());
         }
         json.writeEndArray();
         if (row.broker().isPresent()) {
-            json.writeFieldName("broker");
+            json.writeName("broker");
             MessageJson.write(json, row.broker().get());
         }
         if (version.isPresent()) {
-            json.writeStringField("version", version.get());
+            json.writeStringProperty("version", version.get());
         }
         if (row.replica().isPresent()) {
-            json.writeObjectFieldStart("replica");
-            json.writeStringField("cluster", row.replica().get().group().getCluster());
+            json.writeObjectPropertyStart("replica");
+            json.writeStringProperty("cluster", row.replica().get().group().getCluster());
             MessageJson.writeFields(json, row.replica().get().replica());
             json.writeEndObject();
         }
         if (row.mask().isPresent()) {
-            json.writeFieldName("mask");
+            json.writeName("mask");
             MessageJson.write(json, row.mask().get());
         }
         json.writeEndObject();

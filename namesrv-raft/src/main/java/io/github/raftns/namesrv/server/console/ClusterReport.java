@@ -47,9 +47,9 @@ final class ClusterReport {
             throw RequestFailed.unavailable(members.getMessage());
         }
         return Response.json(json -> {
-            json.writeFieldName("cluster");
+            json.writeName("cluster");
             MessageJson.write(json, members.getCluster());
-            json.writeArrayFieldStart("statuses");
+            json.writeArrayPropertyStart("statuses");
             for (NodeStatus status : statuses) {
                 MessageJson.write(json, status);
             }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Message;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.server.http.Readiness;
@@ -36,7 +35,6 @@ import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +46,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonGenerator;
 
 /** Answers the routes of the web console. None of them changes anything. */
 public final class Console {
@@ -122,22 +121,22 @@ public final class Console {
     private Response describeNode() {
         Optional<Serving> runtime = node.runtime().get();
         return Response.json(json -> {
-            json.writeStringField("nodeId", node.self().id().value());
-            json.writeStringField("version", node.version());
-            json.writeNumberField("timeMillis", node.wallClock().millis());
+            json.writeStringProperty("nodeId", node.self().id().value());
+            json.writeStringProperty("version", node.version());
+            json.writeNumberProperty("timeMillis", node.wallClock().millis());
             node.readiness().get().writeFields(json);
-            json.writeBooleanField("serving", runtime.isPresent());
+            json.writeBooleanProperty("serving", runtime.isPresent());
             if (runtime.isPresent()) {
                 RouteView view = runtime.get().view().get();
-                json.writeNumberField("brokers", view.brokerCount());
-                json.writeNumberField("topics", view.topicCount());
-                json.writeArrayFieldStart("clusters");
+                json.writeNumberProperty("brokers", view.brokerCount());
+                json.writeNumberProperty("topics", view.topicCount());
+                json.writeArrayPropertyStart("clusters");
                 for (String name : clustersOf(view)) {
                     json.writeString(name);
                 }
                 json.writeEndArray();
-                json.writeNumberField("lookups", runtime.get().lookups().getAsLong());
-                json.writeNumberField(
+                json.writeNumberProperty("lookups", runtime.get().lookups().getAsLong());
+                json.writeNumberProperty(
                         "registrations", runtime.get().registrations().getAsLong());
             }
         });
@@ -184,7 +183,7 @@ public final class Console {
     }
 
     private interface TableWriter {
-        void write(JsonGenerator json, BrokerTable table) throws IOException;
+        void write(JsonGenerator json, BrokerTable table);
     }
 
     private CompletionStage<Response> fromBrokerTable(Request request, TableWriter list) {
@@ -240,10 +239,10 @@ public final class Console {
                     new UnroutedTopics(view, history, node.wallClock().millis());
             List<TopicName> closed = unrouted.findClosed();
             return Response.json(json -> {
-                json.writeNumberField("withoutRoute", unrouted.countWithoutRoute());
-                json.writeNumberField("withoutMaster", unrouted.countWithoutMaster());
-                json.writeNumberField("unnamed", unrouted.countUnnamed());
-                json.writeNumberField("closed", closed.size());
+                json.writeNumberProperty("withoutRoute", unrouted.countWithoutRoute());
+                json.writeNumberProperty("withoutMaster", unrouted.countWithoutMaster());
+                json.writeNumberProperty("unnamed", unrouted.countUnnamed());
+                json.writeNumberProperty("closed", closed.size());
                 search.write(json, view, Stream.concat(unrouted.names(), closed.stream())::forEach);
             });
         }
@@ -330,7 +329,7 @@ public final class Console {
     private static Response relayed(Answer answer, String field, Message reply) {
         return Response.json(json -> {
             answer.writeSource(json);
-            json.writeFieldName(field);
+            json.writeName(field);
             MessageJson.write(json, reply);
         });
     }

@@ -1,17 +1,16 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Selects the rows of {@code /api/groups} from a list of brokers. The groups with the gravest findings come first. */
 final class GroupList {
@@ -25,7 +24,7 @@ final class GroupList {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, BrokerTable table) throws IOException {
+    void write(JsonGenerator json, BrokerTable table) {
         List<Row> matches = GroupHealth.of(table.getGroupsList(), table).stream()
                 .filter(health -> matches(health.group()))
                 .map(health -> new Row(health.group(), health.finding()))
@@ -35,18 +34,18 @@ final class GroupList {
                                 Comparator.nullsLast(Comparator.naturalOrder()))
                         .thenComparing(row -> row.group().getName(), NaturalOrder::compare))
                 .toList();
-        json.writeNumberField("index", table.getIndex());
-        json.writeNumberField("total", table.getGroupsCount());
-        json.writeNumberField("matches", matches.size());
-        json.writeArrayFieldStart("rows");
+        json.writeNumberProperty("index", table.getIndex());
+        json.writeNumberProperty("total", table.getGroupsCount());
+        json.writeNumberProperty("matches", matches.size());
+        json.writeArrayPropertyStart("rows");
         for (Row row : matches.subList(0, Math.min(limit, matches.size()))) {
             json.writeStartObject();
             MessageJson.writeFields(json, row.group());
             if (row.finding().isPresent()) {
-                json.writeObjectFieldStart("finding");
-                json.writeStringField("kind", row.finding().get().kind().toString());
-                json.writeStringField("detail", row.finding().get().detail());
-                json.writeStringField("advice", row.finding().get().advice());
+                json.writeObjectPropertyStart("finding");
+                json.writeStringProperty("kind", row.finding().get().kind().toString());
+                json.writeStringProperty("detail", row.finding().get().detail());
+                json.writeStringProperty("advice", row.finding().get().advice());
                 json.writeEndObject();
             }
             json.writeEndObject();

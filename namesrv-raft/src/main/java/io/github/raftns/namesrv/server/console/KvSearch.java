@@ -1,14 +1,13 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.KvNamespace;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** Runs one search of {@code /api/kv} over the namespaces, keys and values of all items. */
 final class KvSearch {
@@ -22,7 +21,7 @@ final class KvSearch {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, RouteView view) throws IOException {
+    void write(JsonGenerator json, RouteView view) {
         List<Item> all = new ArrayList<>();
         for (KvNamespace namespace : view.configuration().namespaces()) {
             view.configuration()
@@ -34,15 +33,15 @@ final class KvSearch {
                 .sorted(Comparator.comparing(Item::namespace, NaturalOrder::compare)
                         .thenComparing(Item::key, NaturalOrder::compare))
                 .toList();
-        json.writeNumberField("index", view.at().index().value());
-        json.writeNumberField("total", all.size());
-        json.writeNumberField("matches", matches.size());
-        json.writeArrayFieldStart("rows");
+        json.writeNumberProperty("index", view.at().index().value());
+        json.writeNumberProperty("total", all.size());
+        json.writeNumberProperty("matches", matches.size());
+        json.writeArrayPropertyStart("rows");
         for (Item item : matches.subList(0, Math.min(limit, matches.size()))) {
             json.writeStartObject();
-            json.writeStringField("namespace", item.namespace());
-            json.writeStringField("key", item.key());
-            json.writeStringField("value", item.value());
+            json.writeStringProperty("namespace", item.namespace());
+            json.writeStringProperty("key", item.key());
+            json.writeStringProperty("value", item.value());
             json.writeEndObject();
         }
         json.writeEndArray();

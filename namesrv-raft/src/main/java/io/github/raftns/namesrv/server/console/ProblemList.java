@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
@@ -13,7 +12,6 @@ import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.wire.Finding;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master, a successor or topics, the held groups, the lost and
@@ -128,22 +127,22 @@ final class ProblemList {
                 .forEach(problems::add);
     }
 
-    void write(JsonGenerator json, int limit) throws IOException {
-        json.writeNumberField("total", problems.size());
-        json.writeArrayFieldStart("rows");
+    void write(JsonGenerator json, int limit) {
+        json.writeNumberProperty("total", problems.size());
+        json.writeArrayPropertyStart("rows");
         for (Problem problem : problems.subList(0, Math.min(limit, problems.size()))) {
             json.writeStartObject();
-            json.writeStringField("kind", problem.kind());
-            json.writeStringField("name", problem.name());
-            json.writeStringField("address", problem.address());
-            json.writeNumberField("sinceMillis", problem.sinceMillis());
+            json.writeStringProperty("kind", problem.kind());
+            json.writeStringProperty("name", problem.name());
+            json.writeStringProperty("address", problem.address());
+            json.writeNumberProperty("sinceMillis", problem.sinceMillis());
             if (!problem.reason().isEmpty()) {
-                json.writeStringField("reason", problem.reason());
+                json.writeStringProperty("reason", problem.reason());
             }
             Text text = texts.get(new Subject(problem.kind(), problem.name()));
             if (text != null) {
-                json.writeStringField("detail", text.detail());
-                json.writeStringField("advice", text.advice());
+                json.writeStringProperty("detail", text.detail());
+                json.writeStringProperty("advice", text.advice());
             }
             json.writeEndObject();
         }

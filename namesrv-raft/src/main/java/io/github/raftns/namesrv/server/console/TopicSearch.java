@@ -1,16 +1,15 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Runs one search of {@code /api/topics} or {@code /api/unrouted}. It walks over the topics once and keeps only the best
@@ -37,22 +36,23 @@ final class TopicSearch {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, RouteView view, Topics topics) throws IOException {
+    void write(JsonGenerator json, RouteView view, Topics topics) {
         SystemTopics system = MissingTopics.systemTopicsOf(view);
         topics.forEach(topic -> consider(topic, system));
-        json.writeNumberField("index", view.at().index().value());
-        json.writeNumberField("total", view.topicCount());
-        json.writeNumberField("matches", matches);
-        json.writeArrayFieldStart("rows");
+        json.writeNumberProperty("index", view.at().index().value());
+        json.writeNumberProperty("total", view.topicCount());
+        json.writeNumberProperty("matches", matches);
+        json.writeArrayPropertyStart("rows");
         for (Match match : best) {
             json.writeStartObject();
-            json.writeStringField("name", match.topic().value());
-            json.writeNumberField("brokerNames", view.brokersOf(match.topic()).size());
-            json.writeBooleanField("hasRoute", view.hasRoute(match.topic()));
+            json.writeStringProperty("name", match.topic().value());
+            json.writeNumberProperty(
+                    "brokerNames", view.brokersOf(match.topic()).size());
+            json.writeBooleanProperty("hasRoute", view.hasRoute(match.topic()));
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeNumberField("hidden", hidden);
+        json.writeNumberProperty("hidden", hidden);
     }
 
     private void consider(TopicName topic, SystemTopics system) {

@@ -35,13 +35,13 @@ public final class NodeRoutes {
 
     private static Response livez(Health health) {
         return Response.json(json -> {
-                    json.writeBooleanField("live", health.live());
+                    json.writeBooleanProperty("live", health.live());
                     if (!health.live()) {
-                        json.writeArrayFieldStart("stuck");
+                        json.writeArrayPropertyStart("stuck");
                         for (Health.Stuck stuck : health.stuck()) {
                             json.writeStartObject();
-                            json.writeStringField("part", stuck.part());
-                            json.writeNumberField("millis", stuck.millis());
+                            json.writeStringProperty("part", stuck.part());
+                            json.writeNumberProperty("millis", stuck.millis());
                             json.writeEndObject();
                         }
                         json.writeEndArray();

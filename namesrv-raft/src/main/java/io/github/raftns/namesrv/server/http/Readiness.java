@@ -1,8 +1,7 @@
 package io.github.raftns.namesrv.server.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.Objects;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Says whether clients should use this node and, if not, why. It is the body of {@code /readyz}.
@@ -24,12 +23,12 @@ public record Readiness(boolean ready, String why, String role, long term, Strin
     }
 
     /** Writes the fields into an object that the caller has opened. */
-    public void writeFields(JsonGenerator json) throws IOException {
-        json.writeBooleanField("ready", ready);
-        json.writeStringField("why", why);
-        json.writeStringField("role", role);
-        json.writeNumberField("term", term);
-        json.writeStringField("leader", leader);
-        json.writeNumberField("appliedIndex", appliedIndex);
+    public void writeFields(JsonGenerator json) {
+        json.writeBooleanProperty("ready", ready);
+        json.writeStringProperty("why", why);
+        json.writeStringProperty("role", role);
+        json.writeNumberProperty("term", term);
+        json.writeStringProperty("leader", leader);
+        json.writeNumberProperty("appliedIndex", appliedIndex);
     }
 }

@@ -1,18 +1,17 @@
 package io.github.raftns.namesrv.server.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Holds the status, headers and body of an HTTP response. Immutable. */
 public final class Response {
@@ -24,7 +23,7 @@ public final class Response {
 
     @FunctionalInterface
     public interface Fields {
-        void write(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json);
     }
 
     private Response(int status, Map<String, String> headers, byte[] body) {
@@ -45,12 +44,10 @@ public final class Response {
     /** Returns status 200 with one JSON object. */
     public static Response json(Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
             json.writeStartObject();
             fields.write(json);
             json.writeEndObject();
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
         }
         return ok("application/json", bytes.toByteArray());
     }
