@@ -22,6 +22,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Put the wrapper's Maven on the PATH
+        run: ./mvnw --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - uses: actions/setup-node@v6
         with:
           node-version: 26

@@ -42,6 +42,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Put the wrapper's Maven on the PATH
+        run: ./mvnw --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" tools/install-test-tools
       - if: matrix.group == 'containers'

@@ -37,6 +37,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Put the wrapper's Maven on the PATH
+        run: ./mvnw --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - run: tools/release check
         env:
           RELEASE_GPG_KEY: ${{ secrets.RELEASE_GPG_KEY }}

@@ -36,4 +36,6 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Put the wrapper's Maven on the PATH
+        run: ./mvnw --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - run: ${{ matrix.command }}
