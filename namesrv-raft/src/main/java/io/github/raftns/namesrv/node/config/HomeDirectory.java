@@ -21,11 +21,11 @@ final class HomeDirectory {
 
     private HomeDirectory() {}
 
-    /** Returns {@code ?/namesrv} if the user has no account, and only that folder has data or the home is unwritable. */
+    /** Returns {@code ?/namesrv} if the user has no account, and that folder has data or the home is unwritable. */
     static Path ofNameServer(ProcessInputs inputs) {
         Path home = inputs.home();
         Path ofHome = home.resolve(NAME);
-        if (!hasNoAccount(inputs) || hasData(ofHome)) {
+        if (!hasNoAccount(inputs)) {
             return ofHome;
         }
         Path ofWorkingDirectory = Path.of(inputs.system().getProperty("user.dir"), UNKNOWN, NAME);

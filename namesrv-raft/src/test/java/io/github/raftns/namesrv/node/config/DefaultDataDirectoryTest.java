@@ -59,9 +59,9 @@ class DefaultDataDirectoryTest {
     }
 
     @Test
-    void dataInTheHomeIsPreferredToThatInTheWorkingDirectory() throws Exception {
-        Files.createDirectories(home.resolve("?/namesrv/raftns-1"));
-        Path existing = Files.createDirectories(home.resolve("namesrv/raftns-1"));
+    void anotherNodesDataInTheHomeDoesNotHideThatInTheWorkingDirectory() throws Exception {
+        Path existing = Files.createDirectories(home.resolve("?/namesrv/raftns-1"));
+        Files.createDirectories(home.resolve("namesrv/raftns-2"));
 
         assertThat(withoutAccount(home).read().dataDirectory()).isEqualTo(existing);
     }
