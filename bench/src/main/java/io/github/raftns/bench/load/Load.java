@@ -75,6 +75,7 @@ public final class Load implements AutoCloseable {
         LoadConnection connection = new LoadConnection(new Bootstrap()
                 .group(loop)
                 .channel(loops.clientChannel())
+                .option(ChannelOption.ALLOCATOR, EventLoops.ALLOCATOR)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .remoteAddress(server.host(), server.port()));
         ChannelFuture connected = connection.connect().await();

@@ -36,6 +36,7 @@ final class TcpConnector {
         return new Bootstrap()
                 .group(loops.workers())
                 .channel(loops.clientChannel())
+                .option(ChannelOption.ALLOCATOR, EventLoops.ALLOCATOR)
                 .option(ChannelOption.TCP_NODELAY, true);
     }
 

@@ -1,10 +1,13 @@
 package io.github.raftns.rpc.transport;
 
 import io.github.raftns.rpc.time.SystemTime;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -27,7 +30,13 @@ import java.util.concurrent.TimeUnit;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // close waits for the termination futures
 public final class EventLoops implements AutoCloseable {
+    /** The channels use this pool, as Bolt's do. Netty's default allocator would keep a second one. */
+    public static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
+
     private static final long CLOSE_SECONDS_MAX = 5;
+
+    /** Queued tasks get as much time as the reads before them took. By default they could delay reads for a second. */
+    private static final int IO_PERCENT = 50;
 
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
@@ -44,6 +53,7 @@ public final class EventLoops implements AutoCloseable {
         this.workers = workers;
         this.serverChannel = serverChannel;
         this.clientChannel = clientChannel;
+        workers.forEach(loop -> ((SingleThreadIoEventLoop) loop).setIoRatio(IO_PERCENT));
         threads().forEach(thread -> turns.put(thread, new Turns(SystemTime.CLOCK)));
     }
 

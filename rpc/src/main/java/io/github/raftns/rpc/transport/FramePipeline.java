@@ -2,7 +2,6 @@ package io.github.raftns.rpc.transport;
 
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -22,10 +21,7 @@ import java.util.concurrent.TimeUnit;
  * gets no frame, not even one that was already received.
  */
 public final class FramePipeline {
-    /**
-     * An event loop turns to its other channels after this many reads of at most 64 KiB. The second read usually finds
-     * the socket empty, which saves epoll a further turn.
-     */
+    /** An event loop turns to its other channels after this many reads of at most 64 KiB. */
     private static final int READS_PER_TURN = 2;
 
     private static final int READ_BYTES_MIN = 64;
@@ -52,8 +48,6 @@ public final class FramePipeline {
             int readBytesMax) {
         pipeline.channel()
                 .config()
-                // Bolt takes this pool too. Netty's default would be a second one.
-                .setAllocator(PooledByteBufAllocator.DEFAULT)
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, readBytesMax)
                                 .maxMessagesPerRead(READS_PER_TURN));

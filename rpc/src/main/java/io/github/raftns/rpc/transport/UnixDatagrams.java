@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -55,6 +56,7 @@ public final class UnixDatagrams implements AutoCloseable {
         ChannelFuture opened = new Bootstrap()
                 .group(loop)
                 .channel(EpollDomainDatagramChannel.class)
+                .option(ChannelOption.ALLOCATOR, EventLoops.ALLOCATOR)
                 .handler(new ChannelInboundHandlerAdapter())
                 .bind(UNNAMED)
                 .awaitUninterruptibly();
