@@ -84,6 +84,7 @@
                   <excludes>
                     <exclude>**/*.proto</exclude>
                     <exclude>google/**</exclude>
+                    <exclude>module-info.class</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>

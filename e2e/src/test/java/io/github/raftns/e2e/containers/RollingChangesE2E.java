@@ -34,7 +34,7 @@ final class RollingChangesE2E {
     void anInstallationOfTheFormerChartKeepsItsQuorumThroughAnUpgradeAndItsRollback() throws Exception {
         Path former = FormerRelease.V0_4_0.treeWithArchive();
         String image = Images.REGISTRY + "/raftns:" + FormerRelease.V0_4_0.version();
-        shell.run("docker build --quiet --tag $1 \"$2\"", image, former);
+        shell.run("docker build --quiet --build-arg BASE=eclipse-temurin:25-jre-noble --tag $1 \"$2\"", image, former);
         Images.loadIntoCluster(shell, image);
         SecretFiles.write(shell, "enforce");
         nodes.kubectl("create secret generic raft-tls --from-file=raft-tls");

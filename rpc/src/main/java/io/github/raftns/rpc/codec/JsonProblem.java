@@ -7,8 +7,8 @@ import tools.jackson.core.TokenStreamLocation;
 
 /** Says in one line why a JSON document cannot be read. */
 public final class JsonProblem {
-    /** Matches a place in Jackson's messages, whose details about the source mean nothing to a reader. */
-    private static final Pattern JACKSONS_PLACE = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)\\]");
+    /** Matches the remark in Jackson's messages on where a bracket was opened, which gives the place as unknown. */
+    private static final Pattern JACKSONS_PLACE = Pattern.compile(" \\([\\w ]+ at \\[Source: [^\\]]*\\]\\)");
 
     private JsonProblem() {}
 
@@ -19,7 +19,7 @@ public final class JsonProblem {
             TokenStreamLocation place = wrong.getLocation();
             String message = JACKSONS_PLACE
                     .matcher(String.valueOf(wrong.getOriginalMessage()))
-                    .replaceAll("$1");
+                    .replaceAll("");
             return Printable.excerpt(message)
                     + (place == null || place.getLineNr() < 1
                             ? ""

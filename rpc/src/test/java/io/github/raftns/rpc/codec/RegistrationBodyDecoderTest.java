@@ -174,16 +174,14 @@ class RegistrationBodyDecoderTest {
         assertThatExceptionOfType(BodyException.class)
                 .isThrownBy(() -> json(body, V5))
                 .satisfies(problem -> assertThat(problem.kind()).isEqualTo(BodyException.Kind.MALFORMED))
-                .withMessageNotContainingAny("Source", "REDACTED", "Exception", "\n");
+                .withMessageNotContainingAny("Source", "REDACTED", "UNKNOWN", "Exception", "\n");
     }
 
     @Test
     void aJsonErrorNamesOnlyTheProblemAndItsPosition() {
         assertThatExceptionOfType(BodyException.class)
                 .isThrownBy(() -> json("{\"filterServerList\":[}", V5))
-                .withMessage(
-                        "registration body: Unexpected close marker '}': expected ']' (for Array starting at line: 1, "
-                                + "column: 21), at line 1, column 22");
+                .withMessage("registration body: Unexpected close marker '}': expected ']', at line 1, column 22");
     }
 
     @Test
