@@ -45,7 +45,8 @@ class ShadedJarIT {
                         "META-INF/Protobuf-LICENSE",
                         "META-INF/FastDoubleParser-LICENSE",
                         "META-INF/FastDoubleParser-ThirdParty-LICENSE",
-                        "META-INF/Schubfach-LICENSE",
+                        "META-INF/jsoniter-scala-LICENSE",
+                        "META-INF/xjb-LICENSE",
                         "META-INF/native/libio_github_raftns_shaded_netty_transport_native_epoll_aarch_64.so",
                         "META-INF/native/libio_github_raftns_shaded_netty_transport_native_epoll_riscv64.so",
                         "META-INF/native/libio_github_raftns_shaded_netty_transport_native_epoll_x86_64.so");
