@@ -129,7 +129,9 @@ class NsImportKvIT {
                         "it ends in the middle, at line 2, column 7"),
                 Arguments.of("{\"configTable\":{\"n\":{\"a\":\"1\"}}", "it ends in the middle, at line 1"),
                 Arguments.of("{\"configTable\":{\"n\":{\"a\":\"1\"}}}{", "more follows after the end, at line 1"),
-                Arguments.of("{\"configTable\":{\"n\":{\"a\":\"1\",\"a\":\"2\"}}}", "Duplicate field 'a', at line 1"),
+                Arguments.of(
+                        "{\"configTable\":{\"n\":{\"a\":\"1\",\"a\":\"2\"}}}",
+                        "Duplicate Object property \"a\", at line 1"),
                 Arguments.of("{\"configTable\":{\"n\":{\"a\" \"1\"}}}", "at line 1, column 26; expected:"),
                 Arguments.of(
                         "{\"configTable\":{\"n\":{\"a\":\"1\",\" \":\"2\"}}}",
