@@ -100,13 +100,12 @@ list_classes() {
 # dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. The JVM may crash on a lambda
 # (JDK-8356324), so a dump that fails is repeated without the lambdas.
 dump_classes() {
-  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
+  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.list" "-XX:SharedArchiveFile=$1.jsa"
     "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
-  cp "$1.list" "$1.kept" || exit
   start_recording_jvm "${dump[@]}"
   if ! wait $!; then
     printf 'the JVM could not archive the lambdas; trying without them ...\n' >&2
-    grep -v '^@lambda-proxy ' "$1.list" > "$1.kept" || exit
+    grep -v '^@lambda-proxy ' "$1.list" > "$1.kept" && mv "$1.kept" "$1.list" || exit
     run_recording_jvm "${dump[@]}"
   fi
 }
