@@ -100,12 +100,14 @@ list_classes() {
 # dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. The JVM may crash on a lambda
 # (JDK-8356324), so a dump that fails is repeated without the lambdas.
 dump_classes() {
-  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.list" "-XX:SharedArchiveFile=$1.jsa"
+  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
     "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
+  # An @cp line makes the JVM link a class. Once linked, picocli's classes of Java 5 are left out of the archive.
+  grep -v '^@cp picocli/' "$1.list" > "$1.kept" || exit
   start_recording_jvm "${dump[@]}"
   if ! wait $!; then
     printf 'the JVM could not archive the lambdas; trying without them ...\n' >&2
-    grep -v '^@lambda-proxy ' "$1.list" > "$1.kept" && mv "$1.kept" "$1.list" || exit
+    grep -v -e '^@cp picocli/' -e '^@lambda-proxy ' "$1.list" > "$1.kept" || exit
     run_recording_jvm "${dump[@]}"
   fi
 }

@@ -345,7 +345,7 @@ final class ReleaseArchiveE2E {
         assertThat(mappedFiles()).contains(archive + "\n");
         assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
                         .out())
-                .contains("NsMain source: shared objects file");
+                .contains("NsMain source: shared objects file", "picocli.CommandLine source: shared objects file");
 
         Files.setLastModifiedTime(
                 release.directory().resolve("lib/raftns-store-" + release.version() + ".jar"), FileTime.fromMillis(0));
