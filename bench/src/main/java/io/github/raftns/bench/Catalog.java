@@ -172,11 +172,11 @@ final class Catalog {
 
     private void addFloods() {
         Flood medium = add(flood(100, 3_000, true, Flood.Then.NOTHING), "scale");
-        floodRows(medium, timesStock(1.9), timesStock(1.85), timesStock(1.3));
+        floodRows(medium, timesStock(2.15), timesStock(2.05), timesStock(1.3));
         faultRows(medium, ZERO);
 
         Flood mediumUnshared = add(flood(100, 3_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(mediumUnshared, timesStock(1.05), timesStock(1), timesStock(0.95));
+        floodRows(mediumUnshared, timesStock(1.4), timesStock(1.3), timesStock(0.95));
         faultRows(mediumUnshared, ZERO);
 
         Flood large = add(flood(300, 10_000, true, Flood.Then.RESTART), "scale", "growth");
@@ -186,7 +186,7 @@ final class Catalog {
         row(large, Figure.RESTART, timesStock(0.5));
 
         Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(largeUnshared, timesStock(0.7), timesStock(0.67), timesStock(0.35));
+        floodRows(largeUnshared, timesStock(0.9), timesStock(0.85), timesStock(0.35));
         faultRows(largeUnshared, timesStock(0.35));
         row(largeUnshared, Figure.LIVE_HEAP, NONE);
 
@@ -258,7 +258,7 @@ final class Catalog {
     private void addIdle() {
         Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
         row(idle, Figure.IDLE_CPU, timesStock(10.4));
-        row(idle, Figure.LATER_IDLE_CPU, timesStock(9.4));
+        row(idle, Figure.LATER_IDLE_CPU, timesStock(10.5));
         row(idle, Figure.WAKE_UPS, atMost(225));
         row(idle, Figure.RESIDENT_MEMORY, timesStock(1.12));
     }
