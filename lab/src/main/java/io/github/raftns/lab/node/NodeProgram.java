@@ -19,7 +19,7 @@ final class NodeProgram {
 
     /** @param moreFlags of its JVM; they outdo the lab's own */
     static JavaProgram of(Path home, List<String> moreFlags, String... arguments) {
-        List<String> flags = new ArrayList<>(TestJvm.nodeFlags());
+        List<String> flags = new ArrayList<>(TestJvm.productFlags());
         flags.addAll(List.of("-Xms64m", "-Xmx384m", "-XX:+ExitOnOutOfMemoryError", "-Duser.home=" + home));
         flags.addAll(moreFlags);
         return new JavaProgram(TestJvm.classPath(), flags, MAIN, List.of(arguments));

@@ -42,8 +42,12 @@ public final class Ns {
         Path home = lab.directory("ns");
         List<String> words = new ArrayList<>(List.of(command));
         words.addAll(List.of("--address", addresses, "--timeout", REQUEST_TIMEOUT));
-        JavaProgram program =
-                new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m", "-Duser.home=" + home), MAIN, words);
-        return lab.start("ns-" + command[0], home, program, Map.of());
+        return lab.start("ns-" + command[0], home, program(home, words), Map.of());
+    }
+
+    static JavaProgram program(Path home, List<String> arguments) {
+        List<String> flags = new ArrayList<>(TestJvm.productFlags());
+        flags.addAll(List.of("-Xmx128m", "-Duser.home=" + home));
+        return new JavaProgram(TestJvm.classPath(), flags, MAIN, arguments);
     }
 }

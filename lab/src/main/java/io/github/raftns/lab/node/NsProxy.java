@@ -1,9 +1,7 @@
 package io.github.raftns.lab.node;
 
-import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,12 +36,7 @@ public final class NsProxy {
         List<String> words =
                 new ArrayList<>(List.of("proxy", "--listen", address.toString(), "--address", nameServers));
         words.addAll(List.of(options));
-        JavaProgram program = new JavaProgram(
-                TestJvm.classPath(),
-                List.of("-Xmx128m", "-XX:+UseSerialGC", "-Duser.home=" + home),
-                "io.github.raftns.cli.NsMain",
-                words);
-        return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, program, Map.of()));
+        return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, Ns.program(home, words), Map.of()));
     }
 
     /** Waits until it has reached a node, or has given up waiting for one. */

@@ -38,10 +38,12 @@ public final class TestJvm {
         return System.getProperty("java.class.path");
     }
 
-    /** The flags a node's JVM needs: the build gives them to the tests as well, so they stand in one place. */
-    public static List<String> nodeFlags() {
+    /** Returns the flags that a node and {@code ns} need. The build gives them to the tests too, so they stand once. */
+    public static List<String> productFlags() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.startsWith("--add-")
+                        || flag.startsWith("--enable-native-access=")
+                        || flag.startsWith("--sun-misc-unsafe-memory-access=")
                         || flag.startsWith("-Dcom.google.protobuf.")
                         || flag.startsWith("-Djdk.net.hosts.file="))
                 .toList();

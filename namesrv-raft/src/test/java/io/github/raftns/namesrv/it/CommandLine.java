@@ -56,6 +56,8 @@ final class CommandLine {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
                 "-Djdk.net.hosts.file=" + hosts,
                 main.getName()));
