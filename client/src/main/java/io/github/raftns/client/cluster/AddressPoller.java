@@ -71,7 +71,7 @@ final class AddressPoller {
         }
     }
 
-    /** Why the last poll found nothing; empty when it did. */
+    /** Returns why the last poll found no address, or an empty text if it found one. */
     String problem() {
         return problem;
     }

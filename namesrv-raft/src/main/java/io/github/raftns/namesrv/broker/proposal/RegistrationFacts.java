@@ -21,8 +21,8 @@ import java.time.Duration;
  * @param waited the time since the request entered the leader's queue
  * @param retries how often the request was decided again because the state had changed meanwhile
  * @param olderFor how long before this request the broker first sent the same {@linkplain #isOlderTable older} version
- * @param repeatedFor how long before this request a {@linkplain #repeatsItsId repeat} of the broker was first refused
- *     in favour of the id's present holder; zero if none was
+ * @param repeatedFor how long before this request the broker was first refused the {@linkplain #repeatsItsId id that it
+ *     last used}, in favour of the broker that now has that id; zero if it was not
  */
 record RegistrationFacts(
         Request request,

@@ -187,7 +187,7 @@ public final class UnregisterBrokerHandler {
             RequestContext context, BrokerIdentity broker, Epoch epoch, long sinceNanos) {
         Optional<ReplicaRecord> replica =
                 replica(context, broker).filter(found -> found.epoch().equals(epoch));
-        // An older client does not give the timestamp of its registration.
+        // A native broker of an earlier release sends no timestamp, so the stored one names its registration.
         Long timestamp = replica.filter(found -> context.header().extended())
                 .map(found -> found.dataVersion().timestamp())
                 .orElse(null);

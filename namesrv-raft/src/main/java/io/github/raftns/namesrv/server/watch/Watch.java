@@ -201,8 +201,8 @@ final class Watch {
         }
         TopicChangeLog.Page page = log.read(position, goneSince, topicsMax);
         boolean more = state == State.SNAPSHOT && page.next() < log.end();
-        // The index advances only with the last page. The log keeps only a topic's latest change, so a topic on a later
-        // page may also have changed earlier.
+        // A watcher resumes from the Raft index that it was last given, so that index advances only with the last page.
+        // TopicChangeLog keeps only a topic's latest change, so a topic on a later page may also have changed earlier.
         long toldUpTo = page.next() < log.end() ? index : log.index();
         return new Message(page.topics(), reset, more, more ? 0 : toldUpTo, page.next());
     }

@@ -73,7 +73,7 @@ final class EventRules {
         return events;
     }
 
-    /** One event names all broker names, so that a topic on hundreds of them does not fill the history. */
+    /** One event names all broker names, so that a topic on hundreds of them does not displace other stored events. */
     private static List<Event.Change> ofTopic(
             EventKind kind, TopicName topic, List<GroupChange> groups, Function<GroupChange, TopicSet> changed) {
         List<BrokerName> names = groups.stream()
