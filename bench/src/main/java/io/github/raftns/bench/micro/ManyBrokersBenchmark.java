@@ -38,7 +38,7 @@ public class ManyBrokersBenchmark {
 
     /** Holds a view with all brokers, and the topics to look up in it. */
     @State(Scope.Thread)
-    public static class Lookups {
+    public static class LookupState {
         @Param({"true", "false"})
         private boolean known;
 
@@ -66,7 +66,7 @@ public class ManyBrokersBenchmark {
         private RouteView view;
 
         @Setup(Level.Invocation)
-        public void rebuild(Lookups lookups) {
+        public void rebuild(LookupState lookups) {
             RouteView full = lookups.state.view();
             RouteViewHolder holder = new RouteViewHolder();
             holder.reset(full.at(), full::forEachRow);
@@ -101,13 +101,13 @@ public class ManyBrokersBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(LOOKUPS)
-    public void firstLookup(Lookups lookups, NewView fresh, Blackhole answers) {
+    public void firstLookup(LookupState lookups, NewView fresh, Blackhole answers) {
         lookups.askAll(fresh.view, answers);
     }
 
     @Benchmark
     @OperationsPerInvocation(LOOKUPS)
-    public void cachedLookup(Lookups lookups, Blackhole answers) {
+    public void cachedLookup(LookupState lookups, Blackhole answers) {
         lookups.askAll(lookups.state.view(), answers);
     }
 }

@@ -23,7 +23,7 @@ public record Idle(Topics topics) implements Scenario {
 
     private static final double MEBIBYTE = 1 << 20;
 
-    private record Side(String name, Server server, LiveBrokers brokers, List<Figures> rounds) {}
+    private record IdleServers(String name, Server server, LiveBrokers brokers, List<Figures> rounds) {}
 
     /** Holds the readings of one side at the start of a round. */
     private record Start(Server server, CpuMeter.Measurement cpu, ThreadTimes threads, long nanos) {
@@ -58,7 +58,7 @@ public record Idle(Topics topics) implements Scenario {
         List<Figures> stock = new ArrayList<>();
         List<Figures> ours = new ArrayList<>();
         try (Resources resources = new Resources()) {
-            List<Side> sides = new ArrayList<>();
+            List<IdleServers> sides = new ArrayList<>();
             if (setup.withStock()) {
                 sides.add(side(Setup.STOCK, setup.launcher().stock(name(), Launcher.STOCK_HEAP), stock, resources));
             }
@@ -72,7 +72,7 @@ public record Idle(Topics topics) implements Scenario {
             for (int round = 1; round <= setup.pace().rounds(); round++) {
                 List<Figures> measured = measure(sides, each);
                 for (int i = 0; i < sides.size(); i++) {
-                    Side side = sides.get(i);
+                    IdleServers side = sides.get(i);
                     side.rounds().add(setup.show(side.name(), round, measured.get(i)));
                 }
             }
@@ -81,7 +81,7 @@ public record Idle(Topics topics) implements Scenario {
             for (int round = 1; round <= setup.pace().rounds(); round++) {
                 List<Figures> measured = measure(sides, each);
                 for (int i = 0; i < sides.size(); i++) {
-                    Side side = sides.get(i);
+                    IdleServers side = sides.get(i);
                     Value cpu = measured.get(i).values().get(Figure.IDLE_CPU);
                     Figures both = side.rounds().get(round - 1).with(Figure.LATER_IDLE_CPU, cpu);
                     side.rounds().set(round - 1, setup.show(side.name(), round, both));
@@ -92,22 +92,22 @@ public record Idle(Topics topics) implements Scenario {
     }
 
     /** Measures all sides in the same round. */
-    private static List<Figures> measure(List<Side> sides, Duration time) throws InterruptedException {
+    private static List<Figures> measure(List<IdleServers> sides, Duration time) throws InterruptedException {
         List<Start> starts =
                 sides.stream().map(side -> new Start(side.server())).toList();
         DueTime.after(time);
         List<Figures> figures = starts.stream().map(Start::finish).toList();
-        for (Side side : sides) {
+        for (IdleServers side : sides) {
             side.brokers().requireAlive();
         }
         return figures;
     }
 
-    private Side side(String name, Server server, List<Figures> rounds, Resources resources)
+    private IdleServers side(String name, Server server, List<Figures> rounds, Resources resources)
             throws InterruptedException {
         resources.add(server, Server::close);
         List<BrokerTable> tables = topics.tables(resources.add(new BrokerPorts(), BrokerPorts::close));
         LiveBrokers brokers = LiveBrokers.register(server.addresses(), tables, BrokerTable::registration);
-        return new Side(name, server, resources.add(brokers, LiveBrokers::close), rounds);
+        return new IdleServers(name, server, resources.add(brokers, LiveBrokers::close), rounds);
     }
 }

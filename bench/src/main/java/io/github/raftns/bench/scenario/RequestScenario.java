@@ -24,7 +24,7 @@ abstract class RequestScenario implements Scenario {
         }
     }
 
-    private record Side(String name, Trial trial, List<Figures> rounds) {}
+    private record PreparedSide(String name, Trial trial, List<Figures> rounds) {}
 
     /** Registers the brokers and connects. The trial takes its CPU time from the meter. */
     abstract Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException;
@@ -38,19 +38,19 @@ abstract class RequestScenario implements Scenario {
         List<Figures> stock = new ArrayList<>();
         List<Figures> ours = new ArrayList<>();
         try (Resources resources = new Resources()) {
-            List<Side> sides = new ArrayList<>();
+            List<PreparedSide> sides = new ArrayList<>();
             if (setup.withStock() && appliesToStock()) {
                 Server server = resources.add(setup.launcher().stock(name(), HEAP), Server::close);
-                sides.add(new Side(Setup.STOCK, prepare(server, CpuMeter.of(server), resources), stock));
+                sides.add(new PreparedSide(Setup.STOCK, prepare(server, CpuMeter.of(server), resources), stock));
             }
             Server server = resources.add(setup.launcher().raftns(name(), HEAP), Server::close);
-            sides.add(new Side(Setup.OURS, prepare(server, CpuMeter.of(server), resources), ours));
-            for (Side side : sides) {
+            sides.add(new PreparedSide(Setup.OURS, prepare(server, CpuMeter.of(server), resources), ours));
+            for (PreparedSide side : sides) {
                 setup.progress().println("  warming up " + side.name() + " ...");
                 side.trial().measure(setup.pace().warmUp());
             }
             for (int round = 1; round <= setup.pace().rounds(); round++) {
-                for (Side side : sides) {
+                for (PreparedSide side : sides) {
                     side.rounds()
                             .add(setup.show(
                                     side.name(),

@@ -39,8 +39,8 @@ public abstract class ListConverter<T> implements ITypeConverter<List<T>> {
         }
     }
 
-    public static final class NameServers extends ListConverter<HostPort> {
-        NameServers() {
+    public static final class NameServerAddresses extends ListConverter<HostPort> {
+        NameServerAddresses() {
             super(HostPort::parseNameServer);
         }
     }

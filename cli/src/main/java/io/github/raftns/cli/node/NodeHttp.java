@@ -36,7 +36,7 @@ public final class NodeHttp {
 
     /** Sends {@code GET /readyz}, which every node answers without TLS and without a key. */
     public WebClient.Reply readiness(HostPort address) throws CallFailed {
-        return send(WebClient.Request.get(address, "/readyz"));
+        return send(WebClient.WebRequest.get(address, "/readyz"));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class NodeHttp {
         }
         EncodedBody body = EncodedBody.owning(request.toByteArray());
         WebClient.Reply reply =
-                send(new WebClient.Request(address, tls, "POST", "/admin", headers, body, REPLY_BYTES_MAX));
+                send(new WebClient.WebRequest(address, tls, "POST", "/admin", headers, body, REPLY_BYTES_MAX));
         if (reply.status() == FORBIDDEN) {
             throw new CallFailed("it answers POST /admin with status 403; if it enforces TLS, give --tls-ca");
         }
@@ -65,7 +65,7 @@ public final class NodeHttp {
         }
     }
 
-    private WebClient.Reply send(WebClient.Request request) throws CallFailed {
+    private WebClient.Reply send(WebClient.WebRequest request) throws CallFailed {
         try {
             return web.send(request, timeout).join();
         } catch (CompletionException fault) {

@@ -45,14 +45,14 @@ public final class RaftMetrics {
     }
 
     /** The operations that handle several entries at once. */
-    private enum Batch {
+    private enum BatchOperation {
         APPEND_LOG("append-logs-count"),
         REPLICATE("replicate-entries-count"),
         APPLY("fsm-apply-tasks-count");
 
         private final String histogram;
 
-        Batch(String histogram) {
+        BatchOperation(String histogram) {
             this.histogram = histogram;
         }
     }
@@ -99,7 +99,7 @@ public final class RaftMetrics {
                 "raftns.jraft.batch.entries",
                 "Log entries that JRaft handled in one operation; the quantiles favour the last five minutes",
                 "operation",
-                Batch.values(),
+                BatchOperation.values(),
                 batch -> distribution(batch.histogram, 1));
         registry.gauges(
                 "raftns.jraft.queue.usage.ratio",

@@ -15,11 +15,11 @@ public interface ClusterAdministration {
      * @param address its address for the history of events
      * @param onLoopback whether the socket's own peer is a loopback address, with no sign of a proxy
      */
-    record Sender(AccessDecision access, String host, String address, boolean onLoopback) {}
+    record RequestOrigin(AccessDecision access, String host, String address, boolean onLoopback) {}
 
     /**
      * @param request the bytes of an {@code AdminRequest}, which are read before this returns
      * @return the bytes of an {@code AdminReply}
      */
-    CompletionStage<byte[]> handle(ByteBuffer request, Sender sender);
+    CompletionStage<byte[]> handle(ByteBuffer request, RequestOrigin sender);
 }

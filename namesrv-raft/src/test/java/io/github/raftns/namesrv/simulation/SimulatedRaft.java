@@ -218,7 +218,11 @@ public final class SimulatedRaft {
                     if (leader == node.number()) {
                         deposeUnreachable();
                     }
-                    tell(node, Leadership.Role.FOLLOWER, node.belief().term().number(), Optional.empty());
+                    tell(
+                            node,
+                            Leadership.RaftRole.FOLLOWER,
+                            node.belief().term().number(),
+                            Optional.empty());
                 }
             } else {
                 node.aloneFor(0);
@@ -226,7 +230,7 @@ public final class SimulatedRaft {
             if (node.isRunning() && !node.belief().isLeader() && !hears(node)) {
                 node.unheardFor(TICK);
                 if (node.unheard() > ELECTION * 3 / 2) {
-                    tell(node, Leadership.Role.FOLLOWER, term, Optional.empty());
+                    tell(node, Leadership.RaftRole.FOLLOWER, term, Optional.empty());
                 }
             } else {
                 node.unheardFor(0);
@@ -287,7 +291,7 @@ public final class SimulatedRaft {
                 return;
             }
             if (leader >= 0 && links.isOpen(leader, former.number()) && former.isRunning()) {
-                tell(former, Leadership.Role.FOLLOWER, newTerm, Optional.of(member(leader)));
+                tell(former, Leadership.RaftRole.FOLLOWER, newTerm, Optional.of(member(leader)));
             } else {
                 deposed(former, newTerm);
             }
@@ -302,7 +306,7 @@ public final class SimulatedRaft {
             next.knowsCommitted(entries.size());
             next.applyCommitted();
             if (term == mine && leader == next.number() && next.applied() == entries.size()) {
-                tell(next, Leadership.Role.LEADER, mine, Optional.of(member(leader)));
+                tell(next, Leadership.RaftRole.LEADER, mine, Optional.of(member(leader)));
             } else {
                 world.after(20 * EventScheduler.MILLI, () -> becomeLeader(next, mine));
             }
@@ -360,14 +364,14 @@ public final class SimulatedRaft {
                             node.applyCommitted();
                             if (!node.belief().isLeader()
                                     || node.belief().term().number() < mine) {
-                                tell(node, Leadership.Role.FOLLOWER, mine, Optional.of(member(from)));
+                                tell(node, Leadership.RaftRole.FOLLOWER, mine, Optional.of(member(from)));
                             }
                         }));
             }
         }
     }
 
-    private void tell(SimulatedNode node, Leadership.Role role, long inTerm, Optional<Member> who) {
+    private void tell(SimulatedNode node, Leadership.RaftRole role, long inTerm, Optional<Member> who) {
         node.publish(new Leadership(role, new Term(inTerm), who));
     }
 

@@ -17,16 +17,16 @@ public final class Nodes {
 
     /** Returns the leadership as the leader itself sees it. */
     public static Leadership leads(Member self, long term) {
-        return new Leadership(Leadership.Role.LEADER, new Term(term), Optional.of(self));
+        return new Leadership(Leadership.RaftRole.LEADER, new Term(term), Optional.of(self));
     }
 
     /** Returns the leadership as a follower sees it. */
     public static Leadership follows(Member leader, long term) {
-        return new Leadership(Leadership.Role.FOLLOWER, new Term(term), Optional.of(leader));
+        return new Leadership(Leadership.RaftRole.FOLLOWER, new Term(term), Optional.of(leader));
     }
 
     public static Leadership noLeader(long term) {
-        return new Leadership(Leadership.Role.FOLLOWER, new Term(term), Optional.empty());
+        return new Leadership(Leadership.RaftRole.FOLLOWER, new Term(term), Optional.empty());
     }
 
     private static Member member(int number) {

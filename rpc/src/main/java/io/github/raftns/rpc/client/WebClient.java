@@ -55,7 +55,7 @@ public final class WebClient {
      *
      * @param target the path and the query
      */
-    public record Request(
+    public record WebRequest(
             HostPort server,
             Optional<ClientTls> tls,
             String method,
@@ -64,8 +64,8 @@ public final class WebClient {
             EncodedBody body,
             int replyBytesMax) {
         /** Returns a request for a page of at most 64 KiB, without TLS. */
-        public static Request get(HostPort server, String target) {
-            return new Request(server, Optional.empty(), "GET", target, Map.of(), EncodedBody.EMPTY, PAGE_BYTES_MAX);
+        public static WebRequest get(HostPort server, String target) {
+            return new WebRequest(server, Optional.empty(), "GET", target, Map.of(), EncodedBody.EMPTY, PAGE_BYTES_MAX);
         }
 
         /** Omits the headers and the body, which may hold secrets. */
@@ -96,7 +96,7 @@ public final class WebClient {
         HostPort server = HostPort.parse(page.getHost() + ":" + (page.getPort() < 0 ? HTTP_PORT : page.getPort()));
         String path = page.getRawPath().isEmpty() ? "/" : page.getRawPath();
         String target = page.getRawQuery() == null ? path : path + "?" + page.getRawQuery();
-        CompletableFuture<Reply> sent = send(Request.get(server, target), timeout);
+        CompletableFuture<Reply> sent = send(WebRequest.get(server, target), timeout);
         CompletableFuture<String> text = sent.thenCompose(reply -> reply.isOk()
                 ? CompletableFuture.completedFuture(new String(reply.body().toByteArray(), StandardCharsets.UTF_8))
                 : CompletableFuture.failedFuture(
@@ -111,7 +111,7 @@ public final class WebClient {
      * @param timeout for each of connecting, the TLS handshake and the whole reply
      * @return a reply of any status; fails with an {@link RpcException}, which says whether the request was sent
      */
-    public CompletableFuture<Reply> send(Request request, Duration timeout) {
+    public CompletableFuture<Reply> send(WebRequest request, Duration timeout) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         Bootstrap bootstrap = connector.bootstrap().handler(new ChannelInitializer<>() {
             @Override
@@ -138,12 +138,12 @@ public final class WebClient {
     /** Sends one request and reads its reply, on the event loop of its channel. */
     private final class Exchange extends SimpleChannelInboundHandler<FullHttpResponse> {
         private final Channel channel;
-        private final Request request;
+        private final WebRequest request;
         private final Duration timeout;
         private final CompletableFuture<Reply> reply;
         private boolean sent;
 
-        Exchange(Channel channel, Request request, Duration timeout, CompletableFuture<Reply> reply) {
+        Exchange(Channel channel, WebRequest request, Duration timeout, CompletableFuture<Reply> reply) {
             this.channel = channel;
             this.request = request;
             this.timeout = timeout;

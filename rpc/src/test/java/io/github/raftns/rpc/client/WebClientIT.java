@@ -148,7 +148,7 @@ class WebClientIT {
 
     private CompletableFuture<WebClient.Reply> post(Optional<ClientTls> tls) {
         HostPort server = new HostPort("127.0.0.1", listener.getLocalPort());
-        return web.send(new WebClient.Request(server, tls, "POST", "/", Map.of(), EncodedBody.EMPTY, 100), LONG);
+        return web.send(new WebClient.WebRequest(server, tls, "POST", "/", Map.of(), EncodedBody.EMPTY, 100), LONG);
     }
 
     private static RpcException failure(CompletableFuture<?> reply) {

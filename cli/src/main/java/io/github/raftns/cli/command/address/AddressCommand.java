@@ -39,7 +39,7 @@ public final class AddressCommand {
     }
 
     /** Holds the two parameters that name a broker. */
-    static final class Broker {
+    static final class BrokerParameters {
         @Parameters(index = "0", paramLabel = "NAME", description = "The broker name.")
         private BrokerName name;
 
@@ -72,7 +72,7 @@ public final class AddressCommand {
         private CommandSpec spec;
 
         @Mixin
-        private Broker broker;
+        private BrokerParameters broker;
 
         @Parameters(
                 index = "2",
@@ -131,7 +131,7 @@ public final class AddressCommand {
         private AddressCommand parent;
 
         @Mixin
-        private Broker broker;
+        private BrokerParameters broker;
 
         @Override
         public Integer call() throws CliFailure {

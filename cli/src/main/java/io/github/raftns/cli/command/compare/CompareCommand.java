@@ -55,7 +55,7 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--stock",
             required = true,
             paramLabel = "host:port",
-            converter = ListConverter.NameServers.class,
+            converter = ListConverter.NameServerAddresses.class,
             description = "The stock NameServers, each of which is compared, separated by commas or semicolons.")
     private List<HostPort> stock;
 

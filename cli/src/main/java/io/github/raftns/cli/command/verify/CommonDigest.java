@@ -34,7 +34,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             }
             Survey survey = Survey.take(nodes, ns.addresses());
             survey.requireAnswer();
-            Replies first = ask(nodes, survey, applied(survey).min().orElseThrow());
+            DigestReplies first = ask(nodes, survey, applied(survey).min().orElseThrow());
             if (first.complete()) {
                 return first.digests();
             }
@@ -42,7 +42,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             // the newest index for which the slowest node has a digest.
             Optional<Long> newest = first.newestOfAll();
             if (newest.isPresent() && newest.get() != first.index()) {
-                Replies second = ask(nodes, survey, newest.get());
+                DigestReplies second = ask(nodes, survey, newest.get());
                 if (second.complete()) {
                     return second.digests();
                 }
@@ -66,7 +66,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         return new CommonDigest(survey, applied(survey).findFirst().orElseThrow(), digests);
     }
 
-    private static Replies ask(Nodes nodes, Survey survey, long index) throws CliFailure {
+    private static DigestReplies ask(Nodes nodes, Survey survey, long index) throws CliFailure {
         List<Answer<DigestReply>> answers = nodes.askAll(survey.addresses(), node -> node.digestAt(index));
         List<NodeFailure> refusals = answers.stream()
                 .filter(answer -> !answer.given())
@@ -76,11 +76,11 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         if (!refusals.isEmpty()) {
             throw NodeFailure.ofRead(refusals);
         }
-        return new Replies(survey, index, answers);
+        return new DigestReplies(survey, index, answers);
     }
 
     /** @param answers in the order of the survey's nodes */
-    private record Replies(Survey survey, long index, List<Answer<DigestReply>> answers) {
+    private record DigestReplies(Survey survey, long index, List<Answer<DigestReply>> answers) {
         boolean complete() {
             return answers.stream()
                     .allMatch(answer -> answer.given() && answer.value().getKnown());

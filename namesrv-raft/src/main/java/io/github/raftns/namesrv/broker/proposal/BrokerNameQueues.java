@@ -26,10 +26,10 @@ final class BrokerNameQueues {
      *
      * @param left completes when the request has left the queue, whatever its outcome
      */
-    record Entry(LeaderRequest request, LogIndex enteredAt, CompletableFuture<Void> left) {}
+    record QueuedRequest(LeaderRequest request, LogIndex enteredAt, CompletableFuture<Void> left) {}
 
     private final Executor thread;
-    private final Map<BrokerName, Deque<Entry>> queues = new HashMap<>();
+    private final Map<BrokerName, Deque<QueuedRequest>> queues = new HashMap<>();
 
     BrokerNameQueues(Executor thread) {
         this.thread = thread;
@@ -43,8 +43,8 @@ final class BrokerNameQueues {
     CompletionStage<Outcome> add(
             BrokerName name, LeaderRequest request, LogIndex enteredAt, Supplier<CompletionStage<Outcome>> work) {
         CompletionStage<Void> turn = afterLast(name, any -> true);
-        Entry entry = new Entry(request, enteredAt, new CompletableFuture<>());
-        Deque<Entry> queue = queues.computeIfAbsent(name, first -> new ArrayDeque<>(2));
+        QueuedRequest entry = new QueuedRequest(request, enteredAt, new CompletableFuture<>());
+        Deque<QueuedRequest> queue = queues.computeIfAbsent(name, first -> new ArrayDeque<>(2));
         queue.add(entry);
         return turn.thenCompose(now -> work.get())
                 .whenCompleteAsync(
@@ -61,16 +61,16 @@ final class BrokerNameQueues {
     /** Completes on the proposal thread, once the matching requests that are queued now have left. */
     CompletionStage<Void> afterLast(BrokerName name, Predicate<LeaderRequest> matches) {
         return last(name, matches)
-                .<CompletionStage<Void>>map(Entry::left)
+                .<CompletionStage<Void>>map(QueuedRequest::left)
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 
     /** Returns the last matching request that is queued or running. */
-    Optional<Entry> last(BrokerName name, Predicate<LeaderRequest> matches) {
-        Deque<Entry> queue = queues.get(name);
+    Optional<QueuedRequest> last(BrokerName name, Predicate<LeaderRequest> matches) {
+        Deque<QueuedRequest> queue = queues.get(name);
         if (queue != null) {
-            for (Iterator<Entry> entries = queue.descendingIterator(); entries.hasNext(); ) {
-                Entry entry = entries.next();
+            for (Iterator<QueuedRequest> entries = queue.descendingIterator(); entries.hasNext(); ) {
+                QueuedRequest entry = entries.next();
                 if (matches.test(entry.request())) {
                     return Optional.of(entry);
                 }

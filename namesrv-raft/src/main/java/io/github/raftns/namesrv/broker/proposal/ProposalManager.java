@@ -158,9 +158,9 @@ public final class ProposalManager implements LeaderApi {
         BrokerName name = registration.broker().name();
         // A repeat of a queued registration takes over that one's index, so that the same deletions apply to both.
         LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
-                .map(BrokerNameQueues.Entry::enteredAt)
+                .map(BrokerNameQueues.QueuedRequest::enteredAt)
                 .orElseGet(this::appliedIndex);
-        RegistrationFacts.Request entered = new RegistrationFacts.Request(
+        RegistrationFacts.ReceivedRegistration entered = new RegistrationFacts.ReceivedRegistration(
                 registration, base, updated, arrival, enteredAt, ports.clock().nanoTime());
         long bytes = HeapBytes.REQUEST
                 + HeapBytes.ofText(registration.haServerAddress())
@@ -178,7 +178,7 @@ public final class ProposalManager implements LeaderApi {
         });
     }
 
-    private CompletionStage<Outcome> evaluate(RegistrationFacts.Request request) {
+    private CompletionStage<Outcome> evaluate(RegistrationFacts.ReceivedRegistration request) {
         return evaluator.evaluate(request).thenApply(outcome -> {
             if (outcome.isSuccess()) {
                 refusedBrokers.accepted(request.registration());

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.proposal;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
-import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.Request;
+import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.ReceivedRegistration;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -70,11 +70,11 @@ final class RegistrationEvaluator {
         this.conflicts = conflicts;
     }
 
-    CompletionStage<Outcome> evaluate(Request request) {
+    CompletionStage<Outcome> evaluate(ReceivedRegistration request) {
         return evaluate(request, 0, FormerProcess.NOT_ASKED);
     }
 
-    private CompletionStage<Outcome> evaluate(Request request, int retries, FormerProcess formerProcess) {
+    private CompletionStage<Outcome> evaluate(ReceivedRegistration request, int retries, FormerProcess formerProcess) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return completedStage(ProposalManager.notLeader(leadership));
@@ -206,7 +206,7 @@ final class RegistrationEvaluator {
     }
 
     /** Returns how long the broker has been sending this older data version, or zero if either version has changed. */
-    private Duration olderFor(Request request, RouteView view) {
+    private Duration olderFor(ReceivedRegistration request, RouteView view) {
         BrokerKey broker = request.registration().broker().key();
         OlderTable last = olderTables.get(broker);
         ReplicaRecord stored = view.replica(broker);
@@ -226,7 +226,7 @@ final class RegistrationEvaluator {
         }
     }
 
-    private Duration repeatedFor(Request request, RouteView view) {
+    private Duration repeatedFor(ReceivedRegistration request, RouteView view) {
         return repeatOf(request.registration().broker(), view)
                 .map(refusedRepeats::get)
                 .map(firstNanos -> Duration.ofNanos(request.enteredNanos() - firstNanos))

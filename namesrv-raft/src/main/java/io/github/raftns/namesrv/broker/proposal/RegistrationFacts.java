@@ -25,7 +25,7 @@ import java.time.Duration;
  *     last used}, in favour of the broker that now has that id; zero if it was not
  */
 record RegistrationFacts(
-        Request request,
+        ReceivedRegistration request,
         RouteView view,
         long nowMillis,
         Duration waited,
@@ -42,7 +42,7 @@ record RegistrationFacts(
      * @param enteredAt the leader's applied index when the registration arrived
      * @param enteredNanos the arrival time on this node's monotonic clock
      */
-    record Request(
+    record ReceivedRegistration(
             Registration registration,
             Base base,
             Epoch updatedEpoch,

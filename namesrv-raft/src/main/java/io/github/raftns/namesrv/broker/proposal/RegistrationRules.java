@@ -112,7 +112,7 @@ final class RegistrationRules {
     }
 
     private static Optional<Decision> outdated(RegistrationFacts facts) {
-        RegistrationFacts.Request request = facts.request();
+        RegistrationFacts.ReceivedRegistration request = facts.request();
         RouteView view = facts.view();
         if (facts.waited().compareTo(WAIT_MAX) > 0) {
             return Optional.of(new Shed("earlier registrations"));

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * Keeps one FIFO queue of requests for each broker, so that what a broker sends to this node takes effect in that
  * order. One request of a broker runs at a time, on the event loop of its connection, and the next one starts when it
- * has {@linkplain Entry#leave left}. Thread-safe.
+ * has {@linkplain Place#leave left}. Thread-safe.
  *
  * <p>Heartbeats and version queries wait for the broker's earlier requests, and their confirmations on the leader wait
  * for its unregistration. No later request waits for them.
@@ -21,18 +21,18 @@ public final class BrokerRequestQueues {
     /** As many requests as one connection may have unanswered. Admission control bounds their memory. */
     static final int LENGTH_MAX = 1_024;
 
-    private final Map<BrokerSender, Deque<Entry>> queues = new HashMap<>(); // guarded by this
+    private final Map<BrokerSender, Deque<Place>> queues = new HashMap<>(); // guarded by this
 
     /** Holds one request's place in its broker's queue. */
-    final class Entry {
+    final class Place {
         private final BrokerSender broker;
         private final Peer peer;
         private final boolean isUnregister;
-        private final Consumer<Entry> start;
+        private final Consumer<Place> start;
         private volatile boolean waited;
         private volatile boolean unregisterBehind;
 
-        private Entry(BrokerSender broker, Peer peer, boolean isUnregister, Consumer<Entry> start) {
+        private Place(BrokerSender broker, Peer peer, boolean isUnregister, Consumer<Place> start) {
             this.broker = broker;
             this.peer = peer;
             this.isUnregister = isUnregister;
@@ -72,27 +72,27 @@ public final class BrokerRequestQueues {
     }
 
     synchronized boolean isFull(BrokerSender broker) {
-        Deque<Entry> queue = queues.get(broker);
+        Deque<Place> queue = queues.get(broker);
         return queue != null && queue.size() >= LENGTH_MAX;
     }
 
     synchronized boolean hasUnregister(BrokerSender broker) {
-        Deque<Entry> queue = queues.get(broker);
+        Deque<Place> queue = queues.get(broker);
         return queue != null && queue.stream().anyMatch(entry -> entry.isUnregister);
     }
 
     /**
      * Queues a request. Call it on the peer's event loop.
      *
-     * @param start runs at the head of the queue, which may be at once, and must lead to {@link Entry#leave}
+     * @param start runs at the head of the queue, which may be at once, and must lead to {@link Place#leave}
      */
-    void add(BrokerSender broker, Peer peer, Consumer<Entry> start) {
-        enter(new Entry(broker, peer, false, start));
+    void add(BrokerSender broker, Peer peer, Consumer<Place> start) {
+        enter(new Place(broker, peer, false, start));
     }
 
     /** Queues an unregister as {@link #add} does, and marks the requests of its connection that are ahead of it. */
-    void addUnregister(BrokerSender broker, Peer peer, Consumer<Entry> start) {
-        enter(new Entry(broker, peer, true, start));
+    void addUnregister(BrokerSender broker, Peer peer, Consumer<Place> start) {
+        enter(new Place(broker, peer, true, start));
     }
 
     /** Runs an action behind the broker's earlier requests. Later ones do not wait for what the action begins. */
@@ -104,9 +104,9 @@ public final class BrokerRequestQueues {
     }
 
     @SuppressWarnings("ReferenceEquality") // each connection has one peer
-    private void enter(Entry entry) {
+    private void enter(Place entry) {
         synchronized (this) {
-            Deque<Entry> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));
+            Deque<Place> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));
             if (entry.isUnregister) {
                 queue.stream()
                         .filter(ahead -> ahead.peer == entry.peer)
@@ -120,8 +120,8 @@ public final class BrokerRequestQueues {
         }
     }
 
-    private synchronized Optional<Entry> remove(Entry entry) {
-        Deque<Entry> queue = queues.get(entry.broker);
+    private synchronized Optional<Place> remove(Place entry) {
+        Deque<Place> queue = queues.get(entry.broker);
         if (queue == null || queue.peek() != entry) {
             return Optional.empty();
         }

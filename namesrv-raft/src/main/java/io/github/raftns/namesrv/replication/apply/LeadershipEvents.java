@@ -62,10 +62,10 @@ public final class LeadershipEvents {
         term = now;
         leading = leads;
         followed = leader;
-        Leadership.Role otherwise = learner ? Leadership.Role.LEARNER : Leadership.Role.FOLLOWER;
+        Leadership.RaftRole otherwise = learner ? Leadership.RaftRole.LEARNER : Leadership.RaftRole.FOLLOWER;
         watch.publish(
                 leads
-                        ? new Leadership(Leadership.Role.LEADER, term, Optional.of(self))
+                        ? new Leadership(Leadership.RaftRole.LEADER, term, Optional.of(self))
                         : new Leadership(
                                 otherwise,
                                 term,

@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * @param leader empty while none is known
  */
-public record Leadership(Role role, Term term, Optional<Member> leader) {
-    public static final Leadership NONE = new Leadership(Role.FOLLOWER, Term.NONE, Optional.empty());
+public record Leadership(RaftRole role, Term term, Optional<Member> leader) {
+    public static final Leadership NONE = new Leadership(RaftRole.FOLLOWER, Term.NONE, Optional.empty());
 
     public Leadership {
         Objects.requireNonNull(role, "role");
@@ -21,7 +21,7 @@ public record Leadership(Role role, Term term, Optional<Member> leader) {
     }
 
     public boolean isLeader() {
-        return role == Role.LEADER;
+        return role == RaftRole.LEADER;
     }
 
     /** Whether a leader is known, this node or another. */
@@ -30,7 +30,7 @@ public record Leadership(Role role, Term term, Optional<Member> leader) {
     }
 
     /** A node is {@code LEADER} only once it has applied the first entry of its term, so that its state is current. */
-    public enum Role {
+    public enum RaftRole {
         LEADER,
         FOLLOWER,
         CANDIDATE,

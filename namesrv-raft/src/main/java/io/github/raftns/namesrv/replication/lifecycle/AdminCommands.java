@@ -65,7 +65,7 @@ final class AdminCommands {
         RecoveryPlanner planner = new RecoveryPlanner(survey, settings.listed());
         RecoveryPlanner.Result result = planner.plan(call.request().getRecover());
         if (!(result instanceof RecoveryPlanner.Confirmed confirmed)) {
-            answer(call, CompletableFuture.completedFuture(((RecoveryPlanner.Answer) result).reply()), survey);
+            answer(call, CompletableFuture.completedFuture(((RecoveryPlanner.FinalReply) result).reply()), survey);
         } else if (confirmed.source().equals(survey.self())) {
             Optional<String> notSaved = saveState.get();
             if (notSaved.isPresent()) {

@@ -32,7 +32,7 @@ final class RecoveryPlanner {
     sealed interface Result {}
 
     /** The command ends with this reply. */
-    record Answer(AdminReply reply) implements Result {}
+    record FinalReply(AdminReply reply) implements Result {}
 
     /** The operator has confirmed the plan, and {@code source} must found the successor of {@code history}. */
     record Confirmed(NodeReport source, History history, RecoveryPlan plan) implements Result {}
@@ -196,11 +196,11 @@ final class RecoveryPlanner {
     }
 
     private static Result answer(AdminResult result, String message) {
-        return new Answer(AdminReplies.of(result, message));
+        return new FinalReply(AdminReplies.of(result, message));
     }
 
     private static Result answer(AdminResult result, String message, RecoveryPlan plan) {
-        return new Answer(
+        return new FinalReply(
                 AdminReplies.of(result, message).toBuilder().setPlan(plan).build());
     }
 }

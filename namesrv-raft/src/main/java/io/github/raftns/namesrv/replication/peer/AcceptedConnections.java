@@ -27,7 +27,7 @@ final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoClos
 
     @Override
     public List<ChannelHandler> frontChannelHandlers() {
-        List<ChannelHandler> handlers = new ArrayList<>(List.of(new Entry()));
+        List<ChannelHandler> handlers = new ArrayList<>(List.of(new AddToOpenConnections()));
         handlers.addAll(tls.accepting());
         handlers.add(new FrameLimit(frameBytesMax));
         return handlers;
@@ -44,7 +44,7 @@ final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoClos
         var _ = open.close();
     }
 
-    private final class Entry extends ChannelInboundHandlerAdapter {
+    private final class AddToOpenConnections extends ChannelInboundHandlerAdapter {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             open.add(context.channel());

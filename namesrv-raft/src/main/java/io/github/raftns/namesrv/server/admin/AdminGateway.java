@@ -42,7 +42,7 @@ public final class AdminGateway implements ClusterAdministration {
     }
 
     @Override
-    public CompletionStage<byte[]> handle(ByteBuffer request, Sender sender) {
+    public CompletionStage<byte[]> handle(ByteBuffer request, RequestOrigin sender) {
         return execute(request, sender)
                 .exceptionally(failure -> {
                     LOG.error("a cluster command failed", failure);
@@ -51,7 +51,7 @@ public final class AdminGateway implements ClusterAdministration {
                 .thenApply(AdminReply::toByteArray);
     }
 
-    private CompletionStage<AdminReply> execute(ByteBuffer bytes, Sender sender) {
+    private CompletionStage<AdminReply> execute(ByteBuffer bytes, RequestOrigin sender) {
         AdminRequest request;
         try {
             request = AdminRequest.parseFrom(bytes);

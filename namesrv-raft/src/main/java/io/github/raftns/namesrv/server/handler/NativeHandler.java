@@ -230,7 +230,7 @@ final class NativeHandler {
         context.releaseView();
         admin.handle(
                         request.body().buffer(),
-                        new ClusterAdministration.Sender(
+                        new ClusterAdministration.RequestOrigin(
                                 context.access(),
                                 context.peer().host(),
                                 context.peer().remoteAddress(),

@@ -32,7 +32,8 @@ final class AdminRoute implements Route.Handler {
                 && request.headers().names().stream().noneMatch(RELAY_HEADER.asMatchPredicate());
         String host = request.peer().address().getHostAddress();
         return admin.handle(
-                        request.body(), new ClusterAdministration.Sender(request.access(), host, host, fromLoopback))
+                        request.body(),
+                        new ClusterAdministration.RequestOrigin(request.access(), host, host, fromLoopback))
                 .thenApply(reply -> Response.ok(TYPE, reply));
     }
 }

@@ -151,7 +151,7 @@ class DifferenceMatchesStateMachineTest {
         Registration registration = broker.registration();
         LogIndex index = view.at().index();
         RegistrationFacts facts = new RegistrationFacts(
-                new RegistrationFacts.Request(registration, null, Epoch.NONE, Arrival.USUAL, index, 0),
+                new RegistrationFacts.ReceivedRegistration(registration, null, Epoch.NONE, Arrival.USUAL, index, 0),
                 view,
                 nowMillis,
                 Duration.ZERO,

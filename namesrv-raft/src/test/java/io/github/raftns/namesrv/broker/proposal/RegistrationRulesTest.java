@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
-import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.Request;
+import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.ReceivedRegistration;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.AskAboutFormerProcess;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.Confirm;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.Decision;
@@ -119,7 +119,7 @@ class RegistrationRulesTest {
 
     private Decision decide(Brokers broker) {
         RouteView view = log.views().view();
-        Request request = new Request(
+        ReceivedRegistration request = new ReceivedRegistration(
                 broker.registration(), null, Epoch.NONE, arrival, view.at().index(), 0);
         return RegistrationRules.decide(
                 new RegistrationFacts(request, view, 0, waited, retries, formerProcess, olderFor, Duration.ZERO));

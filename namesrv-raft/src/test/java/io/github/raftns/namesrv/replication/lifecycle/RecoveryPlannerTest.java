@@ -35,7 +35,7 @@ class RecoveryPlannerTest {
     }
 
     private static AdminReply reply(Survey survey, String confirm, String... lost) {
-        return ((RecoveryPlanner.Answer) plan(survey, confirm, lost)).reply();
+        return ((RecoveryPlanner.FinalReply) plan(survey, confirm, lost)).reply();
     }
 
     private static void assertRefused(AdminReply reply, String reason) {
@@ -58,7 +58,7 @@ class RecoveryPlannerTest {
                         .setWaitOnly(true)
                         .build());
 
-        assertThat(((RecoveryPlanner.Answer) result).reply().getResult()).isEqualTo(AdminResult.PENDING);
+        assertThat(((RecoveryPlanner.FinalReply) result).reply().getResult()).isEqualTo(AdminResult.PENDING);
     }
 
     @Test

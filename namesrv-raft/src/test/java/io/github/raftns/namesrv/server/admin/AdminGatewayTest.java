@@ -139,7 +139,7 @@ class AdminGatewayTest {
     private AdminReply send(AdminGateway gateway, byte[] request, boolean fromLoopback) throws IOException {
         return AdminReply.parseFrom(gateway.handle(
                         ByteBuffer.wrap(request),
-                        new ClusterAdministration.Sender(access, "127.0.0.1", "127.0.0.1:50000", fromLoopback))
+                        new ClusterAdministration.RequestOrigin(access, "127.0.0.1", "127.0.0.1:50000", fromLoopback))
                 .toCompletableFuture()
                 .join());
     }
