@@ -93,8 +93,8 @@ final class Applications {
                         PROXY_RELEASE, deployment.address(side.server()).toString())
                 .with("rocketmqMQClientNum", 1);
         if (part.event() == Event.PAUSE_PAST_LEASE && !part.hasDefaults()) {
-            // Unless it happens to close their connection first, the resumed broker gives messages to pops that a proxy
-            // has given up. Those messages stay invisible, by default for a minute.
+            // The resumed broker gives messages to pops that a proxy has given up. Those messages stay invisible, by
+            // default for a minute.
             spec = spec.with("grpcClientConsumerMaxLongPollingTimeoutMillis", 5_000)
                     .with("defaultInvisibleTimeMills", 3_000)
                     .with("renewAheadTimeMillis", 1_000);
@@ -113,7 +113,7 @@ final class Applications {
     /**
      * Takes away races of RocketMQ that delay a consumer by 20 s or more with either server, and so would decide cells by
      * chance. A client closes its connection after a timeout, and the resumed broker may then list it twice or not at all.
-     * After two minutes the broker closes the connection itself, with the same result.
+     * After two idle minutes it closes the connection too, with the same result.
      * Where queues change hands, a consumer that asks too early waits for its next rebalance or lock. Its pulls are also
      * refused if it skips a heartbeat because another is under way, which the agent must prevent by itself.
      */

@@ -91,6 +91,9 @@ final class Deployment {
             case GAIN -> spec.with("transactionCheckMax", "3").with("transactionCheckInterval", "2000");
             // A 4.x broker then starts a group without an offset at the queue's end, as it does for an old topic.
             case PAUSE -> part.releases() == Part.Releases.V4 ? spec.with("accessMessageInMemoryMaxRatio", "0") : spec;
+            // By default the resumed broker closes some connections as idle before it has read them, and so drops the
+            // sends that have timed out. It stores those of the other connections, after newer messages.
+            case PAUSE_PAST_LEASE -> spec.with("serverChannelMaxIdleTimeSeconds", "600");
             default -> spec;
         };
     }

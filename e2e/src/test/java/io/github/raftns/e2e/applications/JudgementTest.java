@@ -149,6 +149,24 @@ final class JudgementTest {
     }
 
     @Test
+    void aDefaultClientMayFailSendsUntilItsFirstPollOnlyInASingleRun() {
+        assertExcusedOnlyInASingleRunWithDefaults(
+                new Cell(Workload.FREE, Client.V5_5_1),
+                RAFTNS,
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 0, seconds * 1_000L),
+                21);
+    }
+
+    @Test
+    void aMessageThatIsPoppedAsTheBrokerPausesMayStayInvisibleOnlyInASingleRun() {
+        assertExcusedOnlyInASingleRunWithDefaults(
+                new Cell(Workload.FREE, Client.GRPC),
+                RAFTNS_WITH_AGENT,
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, seconds * 1_000L, 0),
+                40);
+    }
+
+    @Test
     void oneOldCopyUnderStockDoesNotExcuseFour() {
         assertThat(judge(Workload.FIFO, reading(SENT + " b:1@151"), reading(SENT + " b:1@151".repeat(4))))
                 .containsExactly("reordered");
@@ -199,6 +217,19 @@ final class JudgementTest {
                 reading("a:0@99 a:2@150"))) {
             assertThat(judge(Workload.CLUSTERING, idle, idle)).containsExactly("no traffic", "no traffic");
         }
+    }
+
+    private static void assertExcusedOnlyInASingleRunWithDefaults(
+            Cell cell, Side side, IntFunction<Outcome> withFigure, int limit) {
+        IntFunction<Map<Side, Outcome>> sides = value -> Map.of(
+                Side.STOCK, withFigure.apply(0), STOCK_WITH_AGENT, withFigure.apply(0), side, withFigure.apply(value));
+        Part part = PAUSE.withDefaults();
+
+        assertThat(Judgement.failures(part, cell, sides.apply(limit))).isEmpty();
+        assertThat(Judgement.failures(part, cell, sides.apply(limit + 1))).hasSize(1);
+        assertThat(Judgement.failures(PAUSE, cell, sides.apply(limit))).hasSize(1);
+        assertThat(Judgement.lastingFailures(part, List.of(Map.of(cell, sides.apply(limit)))))
+                .hasSize(1);
     }
 
     private static List<String> judge(Workload workload, Traffic stock, Traffic raftns) {

@@ -102,6 +102,29 @@ enum KnownDifference {
             at -> at.hasDefaultsInAPause() && at.isBroadcasting(), Map.of(AFFECTED_BROKER_DELAY, 30, LATE, 12)),
 
     /**
+     * A default client closes its connection to a paused broker whenever a request times out. A send that waits on it is
+     * then repeated at the other broker, and is slow. One that meets no such close fails. So the phase of those closes
+     * decides which sends fail, until the client's first poll, which comes at most 21 s into the pause.
+     */
+    SEND_ENDED_BY_A_CLOSE(
+            at -> at.hasDefaultsInAPause()
+                    && at.cell().client() != Client.GRPC
+                    && (at.workload() == Workload.FREE || at.workload() == Workload.TRANSACTIONAL)
+                    && !at.hasAgent(),
+            Map.of(FAILED, 4, SLOW, 4, LAST_FAILED_SEND, 21)),
+
+    /**
+     * A broker may pause after it has popped a message and before it has answered. A default proxy closes that
+     * connection, so the message stays invisible for a minute. Only the fast sends come just as the broker pauses.
+     */
+    POPPED_AS_THE_BROKER_PAUSES(
+            at -> at.hasDefaultsInAPause()
+                    && at.cell().client() == Client.GRPC
+                    && Judgement.boundsFailedSends(
+                            at.event(), at.cell(), at.side().agent()),
+            Map.of(AFFECTED_BROKER_DELAY, 40)),
+
+    /**
      * A killed broker may return just between the lookups of two sides, and a default consumer may miss the heartbeat
      * that follows its lookup. Without the agent, either makes it wait for its next poll or heartbeat, in 30 s.
      */
@@ -116,9 +139,13 @@ enum KnownDifference {
                     && at.cell().client() != Client.GRPC,
             Map.of(HEALTHY_BROKER_DELAY, 25, AFFECTED_BROKER_DELAY, 25, LATE, 12));
 
-    /** These rows allow almost any delay that a run can see, so {@link Judgement#lastingFailures} ignores them. */
-    static final EnumSet<KnownDifference> FOR_SINGLE_RUNS =
-            EnumSet.of(CONSUMER_LISTED_WRONGLY, BROADCASTING_CONSUMER_DROPPED, RETURNED_BROKER_MISSED);
+    /** These rows allow almost any value that a run can see, so {@link Judgement#lastingFailures} ignores them. */
+    static final EnumSet<KnownDifference> FOR_SINGLE_RUNS = EnumSet.of(
+            CONSUMER_LISTED_WRONGLY,
+            BROADCASTING_CONSUMER_DROPPED,
+            SEND_ENDED_BY_A_CLOSE,
+            POPPED_AS_THE_BROKER_PAUSES,
+            RETURNED_BROKER_MISSED);
 
     /** Describes what is compared. */
     record Case(Part part, Cell cell, Side side, long underStock) {
