@@ -155,6 +155,11 @@ final class JudgementTest {
                 RAFTNS,
                 seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 0, seconds * 1_000L),
                 21);
+        assertExcusedOnlyInASingleRunWithDefaults(
+                new Cell(Workload.FREE, Client.V5_5_1),
+                RAFTNS,
+                sends -> new Outcome(true, new Counts(200, Map.of(Counts.Kind.FAILED, sends)), 0, 0, 0, 0),
+                7);
     }
 
     @Test

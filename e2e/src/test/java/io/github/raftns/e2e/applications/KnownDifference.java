@@ -103,15 +103,16 @@ enum KnownDifference {
 
     /**
      * A default client closes its connection to a paused broker whenever a request times out. A send that waits on it is
-     * then repeated at the other broker, and is slow. One that meets no such close fails. So the phase of those closes
-     * decides which sends fail, until the client's first poll, which comes at most 21 s into the pause.
+     * then repeated at the other broker, and is slow. A send that has opened the connection itself fails after 3 s, and
+     * the next may do the same. The client's random first queue decides which of the two goes on, until its first poll
+     * shows the fence. That poll comes at most 21 s into the pause, so after at most seven such sends.
      */
     SEND_ENDED_BY_A_CLOSE(
             at -> at.hasDefaultsInAPause()
                     && at.cell().client() != Client.GRPC
                     && (at.workload() == Workload.FREE || at.workload() == Workload.TRANSACTIONAL)
                     && !at.hasAgent(),
-            Map.of(FAILED, 4, SLOW, 4, LAST_FAILED_SEND, 21)),
+            Map.of(FAILED, 7, SLOW, 7, LAST_FAILED_SEND, 21)),
 
     /**
      * A broker may pause after it has popped a message and before it has answered. A default proxy closes that
