@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * Keeps one FIFO queue of requests for each broker, so that what a broker sends to this node takes effect in that
  * order. One request of a broker runs at a time, on the event loop of its connection, and the next one starts when it
- * has {@linkplain Place#leave left}. Thread-safe.
+ * has {@linkplain QueueEntry#leave left}. Thread-safe.
  *
  * <p>Heartbeats and version queries wait for the broker's earlier requests, and their confirmations on the leader wait
  * for its unregistration. No later request waits for them.
@@ -21,18 +21,18 @@ public final class BrokerRequestQueues {
     /** As many requests as one connection may have unanswered. Admission control bounds their memory. */
     static final int LENGTH_MAX = 1_024;
 
-    private final Map<BrokerSender, Deque<Place>> queues = new HashMap<>(); // guarded by this
+    private final Map<BrokerSender, Deque<QueueEntry>> queues = new HashMap<>(); // guarded by this
 
     /** Holds one request's place in its broker's queue. */
-    final class Place {
+    final class QueueEntry {
         private final BrokerSender broker;
         private final Peer peer;
         private final boolean isUnregister;
-        private final Consumer<Place> start;
+        private final Consumer<QueueEntry> start;
         private volatile boolean waited;
         private volatile boolean unregisterBehind;
 
-        private Place(BrokerSender broker, Peer peer, boolean isUnregister, Consumer<Place> start) {
+        private QueueEntry(BrokerSender broker, Peer peer, boolean isUnregister, Consumer<QueueEntry> start) {
             this.broker = broker;
             this.peer = peer;
             this.isUnregister = isUnregister;
@@ -72,27 +72,27 @@ public final class BrokerRequestQueues {
     }
 
     synchronized boolean isFull(BrokerSender broker) {
-        Deque<Place> queue = queues.get(broker);
+        Deque<QueueEntry> queue = queues.get(broker);
         return queue != null && queue.size() >= LENGTH_MAX;
     }
 
     synchronized boolean hasUnregister(BrokerSender broker) {
-        Deque<Place> queue = queues.get(broker);
+        Deque<QueueEntry> queue = queues.get(broker);
         return queue != null && queue.stream().anyMatch(entry -> entry.isUnregister);
     }
 
     /**
      * Queues a request. Call it on the peer's event loop.
      *
-     * @param start runs at the head of the queue, which may be at once, and must lead to {@link Place#leave}
+     * @param start runs at the head of the queue, which may be at once, and must lead to {@link QueueEntry#leave}
      */
-    void add(BrokerSender broker, Peer peer, Consumer<Place> start) {
-        enter(new Place(broker, peer, false, start));
+    void add(BrokerSender broker, Peer peer, Consumer<QueueEntry> start) {
+        enter(new QueueEntry(broker, peer, false, start));
     }
 
     /** Queues an unregister as {@link #add} does, and marks the requests of its connection that are ahead of it. */
-    void addUnregister(BrokerSender broker, Peer peer, Consumer<Place> start) {
-        enter(new Place(broker, peer, true, start));
+    void addUnregister(BrokerSender broker, Peer peer, Consumer<QueueEntry> start) {
+        enter(new QueueEntry(broker, peer, true, start));
     }
 
     /** Runs an action behind the broker's earlier requests. Later ones do not wait for what the action begins. */
@@ -104,9 +104,9 @@ public final class BrokerRequestQueues {
     }
 
     @SuppressWarnings("ReferenceEquality") // each connection has one peer
-    private void enter(Place entry) {
+    private void enter(QueueEntry entry) {
         synchronized (this) {
-            Deque<Place> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));
+            Deque<QueueEntry> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));
             if (entry.isUnregister) {
                 queue.stream()
                         .filter(ahead -> ahead.peer == entry.peer)
@@ -120,8 +120,8 @@ public final class BrokerRequestQueues {
         }
     }
 
-    private synchronized Optional<Place> remove(Place entry) {
-        Deque<Place> queue = queues.get(entry.broker);
+    private synchronized Optional<QueueEntry> remove(QueueEntry entry) {
+        Deque<QueueEntry> queue = queues.get(entry.broker);
         if (queue == null || queue.peek() != entry) {
             return Optional.empty();
         }

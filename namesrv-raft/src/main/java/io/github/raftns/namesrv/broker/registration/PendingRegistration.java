@@ -36,7 +36,7 @@ record PendingRegistration(
         boolean needsConfirmation,
         Arrival arrival,
         GrowingPermit permit,
-        BrokerRequestQueues.Place entry) {
+        BrokerRequestQueues.QueueEntry entry) {
     /** The ordinal of {@code V5_0_0} in RocketMQ's version list. */
     private static final int LONG_TIMEOUT_VERSION = 413;
 
