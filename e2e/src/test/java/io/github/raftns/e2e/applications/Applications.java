@@ -98,7 +98,7 @@ final class Applications {
             spec = spec.with("grpcClientConsumerMaxLongPollingTimeoutMillis", 5_000)
                     .with("defaultInvisibleTimeMills", 3_000)
                     .with("renewAheadTimeMillis", 1_000);
-            // By default a proxy would refresh its routes just as the lease ends, which the servers notice a second
+            // By default a proxy would refresh its routes just as the lease ends, which the servers notice seconds
             // apart.
             spec = spec.with("topicRouteServiceCacheRefreshSeconds", 32);
         }
@@ -113,7 +113,6 @@ final class Applications {
     /**
      * Takes away races of RocketMQ that delay a consumer by 20 s or more with either server, and so would decide cells by
      * chance. A client closes its connection after a timeout, and the resumed broker may then list it twice or not at all.
-     * After two idle minutes it closes the connection too, with the same result.
      * Where queues change hands, a consumer that asks too early waits for its next rebalance or lock. Its pulls are also
      * refused if it skips a heartbeat because another is under way, which the agent must prevent by itself.
      */

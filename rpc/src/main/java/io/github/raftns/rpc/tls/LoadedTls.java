@@ -76,7 +76,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
     static SslContextBuilder client(TlsFiles files, TlsContents contents) throws TlsFault {
         X509Certificate[] chain = certificates(files.chain(), contents.chain());
         return SslContextBuilder.forClient()
-                // A connection to a member is given no host name. MemberTrust checks the certificate instead.
+                // The connection is given no host name. MemberTrust compares the certificate with all members' hosts.
                 .endpointIdentificationAlgorithm(null)
                 .keyManager(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
