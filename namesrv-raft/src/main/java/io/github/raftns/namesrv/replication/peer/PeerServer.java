@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.util.Utils;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -21,9 +22,13 @@ final class PeerServer implements AutoCloseable {
     private static final int RAFT_THREADS = 64; // the pool has no queue, and a snapshot download holds a thread
     private static final int CLI_THREADS = 4;
     private static final int FORWARD_THREADS = 8;
-    private static final int FORWARDS_QUEUED = 256;
     private static final int LIVENESS_THREADS = 2;
-    private static final int LIVENESS_QUEUED = 256;
+
+    /**
+     * Holds all that eight other nodes may forward at once. Hundreds of brokers may start or shut down while these
+     * threads get no CPU, and a refused request is not sent again. The senders' admission control bounds the bytes.
+     */
+    private static final int REQUESTS_QUEUED = 8 * ReplicationLimits.DEFAULT.forwardsInFlightMax();
 
     private final AcceptedConnections accepted;
     private final com.alipay.remoting.rpc.RpcServer bolt;
@@ -39,8 +44,8 @@ final class PeerServer implements AutoCloseable {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
         ExecutorService appends = ThreadPools.bounded("raft-appends", 1, Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
-        ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
-        ExecutorService liveness = ThreadPools.bounded("liveness", LIVENESS_THREADS, LIVENESS_QUEUED);
+        ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, REQUESTS_QUEUED);
+        ExecutorService liveness = ThreadPools.bounded("liveness", LIVENESS_THREADS, REQUESTS_QUEUED);
         pools = List.of(raft, appends, cli, forwards, liveness);
         accepted = new AcceptedConnections(frameBytesMax, tls);
         // The last argument makes bolt track its connections, or it would not close them when it stops.

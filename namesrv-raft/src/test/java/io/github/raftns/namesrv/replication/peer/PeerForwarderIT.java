@@ -48,11 +48,16 @@ class PeerForwarderIT implements LeaderApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final LeaderRequest WRITE = new LeaderRequest.Direct(new MarkState());
 
+    /** Two requests of each of 300 brokers, which is what two followers forward when all shut down at once. */
+    private static final int BURST = 600;
+
     private final Member other = member("other", FreePorts.one());
     private final Member dead = member("dead", FreePorts.one());
     private final LivenessReply reply = new LivenessReply(other.id(), List.of());
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicLong now = new AtomicLong();
+    private volatile CompletableFuture<Void> writeThreadsMayRun = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> queryThreadsMayRun = CompletableFuture.completedFuture(null);
     private volatile Duration timeForEachReading = Duration.ZERO;
     private int level = Membership.NEWEST_FEATURE_LEVEL;
     private PeerNetwork network;
@@ -81,12 +86,7 @@ class PeerForwarderIT implements LeaderApi {
                 new InetSocketAddress(
                         InetAddress.getLoopbackAddress(), other.raft().port()),
                 null);
-        network.attach(
-                config.historyId(),
-                FeatureGate.FIRST_LEVEL,
-                this,
-                query -> CompletableFuture.completedStage(reply),
-                null);
+        network.attach(config.historyId(), FeatureGate.FIRST_LEVEL, this, this::answer, null);
         sender = network.newSender(TIMEOUT);
         forwarder = new PeerForwarder(
                 sender,
@@ -99,6 +99,8 @@ class PeerForwarderIT implements LeaderApi {
 
     @AfterEach
     void close() {
+        writeThreadsMayRun.complete(null);
+        queryThreadsMayRun.complete(null);
         sender.close();
         network.close();
     }
@@ -110,6 +112,39 @@ class PeerForwarderIT implements LeaderApi {
 
         assertThat(ask(other)).contains(reply);
         assertThat(writes).noneMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void noWriteOfABurstIsRefusedWhileTheLeadersThreadsDoNotRun() {
+        writeThreadsMayRun = new CompletableFuture<>();
+        List<CompletableFuture<Outcome>> writes =
+                IntStream.range(0, BURST).mapToObj(i -> forward(other)).toList();
+        // This query leaves on the thread for forwards, so it follows all the writes on the connection.
+        assertThat(sender.whenConnected(other.raft(), TIMEOUT, Optional.empty(), left -> query(other))
+                        .toCompletableFuture()
+                        .join())
+                .contains(reply);
+
+        writeThreadsMayRun.complete(null);
+
+        await().atMost(TIMEOUT)
+                .until(() -> received.get() == BURST || writes.stream().anyMatch(CompletableFuture::isDone));
+        assertThat(writes.stream().filter(CompletableFuture::isDone).map(CompletableFuture::join))
+                .isEmpty();
+    }
+
+    @Test
+    void everyQueryOfABurstIsAnsweredAfterTheMembersThreadsDidNotRun() {
+        queryThreadsMayRun = new CompletableFuture<>();
+        List<CompletableFuture<Optional<LivenessReply>>> queries =
+                IntStream.range(0, BURST).mapToObj(i -> query(other)).toList();
+        CompletableFuture<Outcome> behindTheQueries = forward(other);
+        await().atMost(TIMEOUT).until(() -> received.get() == 1);
+
+        queryThreadsMayRun.complete(null);
+
+        assertThat(queries).map(CompletableFuture::join).containsOnly(Optional.of(reply));
+        assertThat(behindTheQueries).isNotDone();
     }
 
     @Test
@@ -162,6 +197,7 @@ class PeerForwarderIT implements LeaderApi {
 
     @Override
     public CompletionStage<Outcome> handle(LeaderRequest request) {
+        writeThreadsMayRun.join();
         received.incrementAndGet();
         return new CompletableFuture<>();
     }
@@ -177,10 +213,18 @@ class PeerForwarderIT implements LeaderApi {
     }
 
     private Optional<LivenessReply> ask(Member member) {
+        return query(member).join();
+    }
+
+    private CompletableFuture<Optional<LivenessReply>> query(Member member) {
         return forwarder
                 .ask(member, new LivenessQuery(dead.id(), new Term(1), List.of()), TIMEOUT)
-                .toCompletableFuture()
-                .join();
+                .toCompletableFuture();
+    }
+
+    private CompletionStage<LivenessReply> answer(LivenessQuery query) {
+        queryThreadsMayRun.join();
+        return CompletableFuture.completedStage(reply);
     }
 
     private static Member member(String name, int raftPort) {
