@@ -25,8 +25,9 @@ final class PeerServer implements AutoCloseable {
     private static final int LIVENESS_THREADS = 2;
 
     /**
-     * Holds all that eight other nodes may forward at once. Hundreds of brokers may start or shut down while these
-     * threads get no CPU, and a refused request is not sent again. The senders' admission control bounds the bytes.
+     * The length of the queue of forwarded writes, and of that of liveness messages. Hundreds of brokers may start or
+     * shut down while the threads get no CPU, and no node repeats a refused write or query. So a queue holds as many
+     * requests as eight other nodes may forward at once. Bolt drops a request that has waited longer than its timeout.
      */
     private static final int REQUESTS_QUEUED = 8 * ReplicationLimits.DEFAULT.forwardsInFlightMax();
 

@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -119,11 +120,7 @@ class PeerForwarderIT implements LeaderApi {
         writeThreadsMayRun = new CompletableFuture<>();
         List<CompletableFuture<Outcome>> writes =
                 IntStream.range(0, BURST).mapToObj(i -> forward(other)).toList();
-        // This query leaves on the thread for forwards, so it follows all the writes on the connection.
-        assertThat(sender.whenConnected(other.raft(), TIMEOUT, Optional.empty(), left -> query(other))
-                        .toCompletableFuture()
-                        .join())
-                .contains(reply);
+        awaitArrivalOfWrites();
 
         writeThreadsMayRun.complete(null);
 
@@ -131,6 +128,27 @@ class PeerForwarderIT implements LeaderApi {
                 .until(() -> received.get() == BURST || writes.stream().anyMatch(CompletableFuture::isDone));
         assertThat(writes.stream().filter(CompletableFuture::isDone).map(CompletableFuture::join))
                 .isEmpty();
+    }
+
+    /** Its sender has given the write up, and the broker may have unregistered since. */
+    @Test
+    void aWriteThatExpiresInTheLeadersQueueIsDropped() {
+        Duration timeout = Duration.ofMillis(50);
+        writeThreadsMayRun = new CompletableFuture<>();
+        List<CompletableFuture<Outcome>> ahead =
+                IntStream.range(0, BURST).mapToObj(i -> forward(other)).toList();
+        CompletionStage<Outcome> expiring = forwarder.forward(other, WRITE, timeout);
+        CompletableFuture<Outcome> behind = forward(other);
+        awaitArrivalOfWrites();
+        Instant expired = Instant.now().plus(timeout.multipliedBy(2)); // bolt counts from the arrival, by this clock
+        await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(expired));
+
+        writeThreadsMayRun.complete(null);
+
+        await().atMost(TIMEOUT).until(() -> received.get() > ahead.size());
+        assertThat(received).hasValue(ahead.size() + 1);
+        assertThat(expiring.toCompletableFuture().join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(behind).isNotDone();
     }
 
     @Test
@@ -210,6 +228,14 @@ class PeerForwarderIT implements LeaderApi {
 
     private CompletableFuture<Outcome> forward(Member leader) {
         return forwarder.forward(leader, WRITE, TIMEOUT).toCompletableFuture();
+    }
+
+    /** Sends a query on the thread for forwards, so that it follows all earlier writes on the connection. */
+    private void awaitArrivalOfWrites() {
+        assertThat(sender.whenConnected(other.raft(), TIMEOUT, Optional.empty(), left -> query(other))
+                        .toCompletableFuture()
+                        .join())
+                .contains(reply);
     }
 
     private Optional<LivenessReply> ask(Member member) {
