@@ -108,8 +108,7 @@ class PeerForwarderIT implements LeaderApi {
 
     @Test
     void aMemberIsAskedWhileManyWritesWait() {
-        List<CompletableFuture<Outcome>> writes =
-                IntStream.range(0, 100).mapToObj(i -> forward(other)).toList();
+        List<CompletableFuture<Outcome>> writes = forwardMany(other, 100);
 
         assertThat(ask(other)).contains(reply);
         assertThat(writes).noneMatch(CompletableFuture::isDone);
@@ -118,8 +117,7 @@ class PeerForwarderIT implements LeaderApi {
     @Test
     void noWriteOfABurstIsRefusedWhileTheLeadersThreadsDoNotRun() {
         writeThreadsMayRun = new CompletableFuture<>();
-        List<CompletableFuture<Outcome>> writes =
-                IntStream.range(0, BURST).mapToObj(i -> forward(other)).toList();
+        List<CompletableFuture<Outcome>> writes = forwardMany(other, BURST);
         awaitArrivalOfWrites();
 
         writeThreadsMayRun.complete(null);
@@ -135,8 +133,7 @@ class PeerForwarderIT implements LeaderApi {
     void aWriteThatExpiresInTheLeadersQueueIsDropped() {
         Duration timeout = Duration.ofMillis(50);
         writeThreadsMayRun = new CompletableFuture<>();
-        List<CompletableFuture<Outcome>> ahead =
-                IntStream.range(0, BURST).mapToObj(i -> forward(other)).toList();
+        List<CompletableFuture<Outcome>> ahead = forwardMany(other, BURST);
         CompletionStage<Outcome> expiring = forwarder.forward(other, WRITE, timeout);
         CompletableFuture<Outcome> behind = forward(other);
         awaitArrivalOfWrites();
@@ -167,8 +164,7 @@ class PeerForwarderIT implements LeaderApi {
 
     @Test
     void writesToADeadLeaderAreCertainlyNotSent() {
-        List<CompletableFuture<Outcome>> writes =
-                IntStream.range(0, 100).mapToObj(i -> forward(dead)).toList();
+        List<CompletableFuture<Outcome>> writes = forwardMany(dead, 100);
 
         assertThat(writes).map(CompletableFuture::join).containsOnly(new Outcome.NotLeader(""));
         assertThat(ask(dead)).isEmpty();
@@ -228,6 +224,10 @@ class PeerForwarderIT implements LeaderApi {
 
     private CompletableFuture<Outcome> forward(Member leader) {
         return forwarder.forward(leader, WRITE, TIMEOUT).toCompletableFuture();
+    }
+
+    private List<CompletableFuture<Outcome>> forwardMany(Member leader, int count) {
+        return IntStream.range(0, count).mapToObj(i -> forward(leader)).toList();
     }
 
     /** Sends a query on the thread for forwards, so that it follows all earlier writes on the connection. */
