@@ -26,7 +26,7 @@ final class PeerServer implements AutoCloseable {
 
     /**
      * The length of the queue of forwarded writes, and of that of liveness messages. Hundreds of brokers may start or
-     * shut down while the threads get no CPU, and no node repeats a refused write or query. So a queue holds as many
+     * shut down while the threads get no CPU, and a refused unregistration is not sent again. So a queue holds as many
      * requests as eight other nodes may forward at once. Bolt drops a request that has waited longer than its timeout.
      */
     private static final int REQUESTS_QUEUED = 8 * ReplicationLimits.DEFAULT.forwardsInFlightMax();
