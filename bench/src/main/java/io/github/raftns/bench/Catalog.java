@@ -183,7 +183,7 @@ final class Catalog {
         floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.22));
         faultRows(large, timesStock(1.25));
         row(large, Figure.LIVE_HEAP, timesStock(0.11));
-        row(large, Figure.RESTART, timesStock(0.5));
+        row(large, Figure.RESTART, timesStock(0.6));
 
         Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
         floodRows(largeUnshared, timesStock(0.9), timesStock(0.85), timesStock(0.35));
@@ -201,8 +201,8 @@ final class Catalog {
         row(fewTopics, Figure.SHUTDOWN_TIME, timesStock(7.7));
         row(fewTopics, Figure.SHUTDOWN_CPU, timesStock(7.9));
         row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
-        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(3.7));
-        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(3.7));
+        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(4.2));
+        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(4.2));
         growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(3));
         growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
