@@ -45,7 +45,7 @@ final class RestartDemo {
         }
 
         long nodesMillis = restart(raftns, "nodes", out);
-        out.println("Waiting until the brokers are halfway between two registrations.");
+        out.println("Waiting until the brokers are halfway between two registrations, which is stock's average case.");
         DueTime.after(Duration.ofNanos(Math.floorMod(halfwayNanos - System.nanoTime(), PERIOD.toNanos())));
         long stockMillis = restart(stock, "stock servers", out);
         DueTime.after(OBSERVED.minusMillis(System.currentTimeMillis() - stockMillis));
@@ -60,6 +60,7 @@ final class RestartDemo {
         out.print("""
 
                 On both sides, a first send fails to connect while the server that the client picks is down.
+                The nodes can take longer to start than stock's servers, and then fail more of those sends.
                 A stock NameServer then has no routes until the brokers register again. A node keeps them on disk.
                 """);
     }
