@@ -61,7 +61,7 @@ final class RestartDemo {
 
                 On both sides, a first send fails to connect while the server that the client picks is down.
                 The nodes can take longer to start than stock's servers, and then fail more of those sends.
-                A stock NameServer then has no routes until the brokers register again. A node keeps them on disk.
+                A restarted stock server has no routes until the brokers register again. A node keeps them on disk.
                 """);
     }
 
