@@ -1,11 +1,11 @@
 # An image of one node. docs/operations/kubernetes.md says how to run it.
-#   mvn -DskipTests package && docker build -t raftns:0.7.0 .
+#   mvn -DskipTests package && docker build -t raftns:0.8.0 .
 
 # Any image with glibc, libstdc++, bash, coreutils, util-linux and a JRE 25 or newer will do.
 ARG BASE=eclipse-temurin:25-jre-noble
 FROM ${BASE}
 
-ARG VERSION=0.7.0
+ARG VERSION=0.8.0
 LABEL org.opencontainers.image.title=raftns \
       org.opencontainers.image.version=${VERSION}
 

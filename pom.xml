@@ -5,7 +5,7 @@
 
   <groupId>io.github.raftns</groupId>
   <artifactId>raftns</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>raftns</name>
   <description>A Raft-replicated NameServer cluster for Apache RocketMQ</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.github.raftns</groupId>
     <artifactId>raftns</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>raftns-e2e</artifactId>
   <name>raftns e2e</name>

@@ -103,7 +103,7 @@ services:
       JAVA_OPT_EXT: -Xms512m -Xmx512m -Xmn128m -javaagent:/opt/raftns-agent.jar
     volumes:
       - type: bind
-        source: ../agent/target/raftns-agent-0.7.0.jar
+        source: ../agent/target/raftns-agent-0.8.0.jar
         target: /opt/raftns-agent.jar
         read_only: true
     ports: ["127.0.0.1:8081:8081"]

@@ -65,7 +65,7 @@ spec:
 
         # This container has no probe and never ends by itself, so the pod is ready also while raftns is down.
         - name: outer-address
-          image: REGISTRY/raftns:0.7.0
+          image: REGISTRY/raftns:0.8.0
           env: *env
           command:
             - bash

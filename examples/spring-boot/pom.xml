@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-agent</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
     </dependency>
   </dependencies>
 

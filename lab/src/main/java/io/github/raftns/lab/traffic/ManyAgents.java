@@ -34,7 +34,7 @@ public final class ManyAgents implements AutoCloseable {
     public static final double CHECK_SECONDS = 1.5;
 
     private static final int CHECKS_PER_POLL = 20;
-    private static final String VERSION = "0.7.0";
+    private static final String VERSION = "0.8.0";
 
     // The opaque of a request tells what its reply is for.
     private static final int WATCH = 1;

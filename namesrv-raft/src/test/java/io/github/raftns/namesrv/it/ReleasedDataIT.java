@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "0.3.0, f3000000-0000-4000-8000-000000000003, 2",
     "0.4.0, f4000000-0000-4000-8000-000000000003, 3",
     "0.5.0, f4000000-0000-4000-8000-000000000003, 4",
-    "0.6.0, f4000000-0000-4000-8000-000000000003, 5"
+    "0.6.0, f4000000-0000-4000-8000-000000000003, 5",
+    "0.7.0, f4000000-0000-4000-8000-000000000003, 5"
 })
 class ReleasedDataIT {
     /** The nodes pose as a release that could choose a higher level than that of the data. */

@@ -46,7 +46,7 @@ class ReleasedHoldsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
     void aNeedlessHoldBlocksNothingAndEndsWithAHeartbeatOfTheElectedMaster(String release) throws IOException {
         startOnTheDataOf(release);
         assertThat(group("needless").getHeld()).isFalse();

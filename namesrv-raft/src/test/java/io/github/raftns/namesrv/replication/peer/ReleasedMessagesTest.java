@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * envelopes.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22", "0.6.0, 5, 24"})
+@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22", "0.6.0, 5, 24", "0.7.0, 5, 24"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
     private final int featureLevel;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20", "0.5.0, 4, 20", "0.6.0, 5, 21"})
+@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20", "0.5.0, 4, 20", "0.6.0, 5, 21", "0.7.0, 5, 21"})
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
 
