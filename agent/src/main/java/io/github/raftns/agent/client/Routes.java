@@ -1,6 +1,7 @@
 package io.github.raftns.agent.client;
 
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /** Gives access to the routes that a client caches. The names of topics include their namespaces. */
 public interface Routes {
@@ -15,8 +16,16 @@ public interface Routes {
     /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
     boolean hasDefaultRoute(String topic);
 
-    /** Looks the topic up and returns whether its cached route changed. It waits, and may throw if the lookup fails. */
-    boolean updateRoute(String topic);
+    /** Returns whether the application may send by these routes. Any thread may call it. */
+    boolean hasProducers();
+
+    /**
+     * Looks the topic up and returns whether its cached route changed. It waits, and may throw if the lookup fails. Only
+     * one call may run at a time.
+     *
+     * @param withholds gets the cached route and the one that was found, on any thread, and says whether the former stays
+     */
+    boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds);
 
     /** Forgets what a proxy has cached about these topics while they had no route, if they have one now. */
     default void evictEmptyRoutes(Set<String> topics) {}

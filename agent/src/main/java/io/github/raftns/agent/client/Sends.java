@@ -27,8 +27,9 @@ public interface Sends {
     /** Returns the open connection to a broker, or waits for a new one until the client's connect timeout. */
     Optional<Connection> connect(String address);
 
-    boolean hasRequestsOnClosedConnections();
+    /** @param onlyPulls whether to leave out every request that is not known to be a pull or a pop */
+    boolean hasRequestsOnClosedConnections(boolean onlyPulls);
 
     /** Ends those requests as if they could not be written. It may wait for their callbacks. */
-    void failRequestsOnClosedConnections();
+    void failRequestsOnClosedConnections(boolean onlyPulls);
 }

@@ -2,6 +2,7 @@ package io.github.raftns.agent.decision;
 
 import io.github.raftns.agent.client.Client;
 import io.github.raftns.agent.client.Connection;
+import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.Routes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +71,14 @@ final class RouteRefresher {
         }
     }
 
+    /**
+     * A withheld route counts as looked up, since the master's return marks the topic again. Any producer counts, because
+     * all topics of an instance share one table of addresses.
+     */
+    private boolean withholds(RouteMasters cached, RouteMasters found) {
+        return routes.hasProducers() && RouteRules.losesMaster(cached, found);
+    }
+
     private boolean isBeingCreated(String topic) {
         long now = nanoClock.getAsLong();
         return routes.hasDefaultRoute(topic)
@@ -86,7 +95,7 @@ final class RouteRefresher {
         timeout.reset(SLOW_LOOKUP);
         boolean refreshed = false;
         try {
-            refreshed = routes.updateRoute(topic) || !timeout.hasPassed();
+            refreshed = routes.updateRoute(topic, this::withholds) || !timeout.hasPassed();
             return refreshed;
         } finally {
             if (!refreshed) {

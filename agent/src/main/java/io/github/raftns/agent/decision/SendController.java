@@ -123,8 +123,12 @@ final class SendController implements PartController {
         }
         brokers().forEach(this::probeIfDue);
         // A 4.x client lets such requests time out, and so does any client that has already replaced the connection.
-        if (agent.options().avoids() && closedConnectionTask.isIdle() && sends.hasRequestsOnClosedConnections()) {
-            closedConnectionTask.run(sends::failRequestsOnClosedConnections);
+        // A send that fails sooner is retried although it may be stored, which only resendAfter allows.
+        boolean onlyPulls = !agent.options().resendAfter().isPresent();
+        if (agent.options().avoids()
+                && closedConnectionTask.isIdle()
+                && sends.hasRequestsOnClosedConnections(onlyPulls)) {
+            closedConnectionTask.run(() -> sends.failRequestsOnClosedConnections(onlyPulls));
         }
     }
 

@@ -5,6 +5,7 @@ import static io.github.raftns.agent.stock.Reflection.get;
 
 import io.github.raftns.agent.client.Connection;
 import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.Routes;
 import java.util.AbstractMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
     private final ClientInstance client;
     private final RouteMembers members;
     private final RemotingClient remoting;
+    private final LookupReplies replies;
 
     /** A summary takes many reflective calls, so it is cached until the client replaces the route. */
     private final Map<String, Map.Entry<Object, RouteSummary>> summaries = new HashMap<>();
@@ -31,6 +34,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         this.client = client;
         this.members = client.members.part(RouteMembers.class, RouteMembers::new);
         this.remoting = client.newRemotingClient();
+        this.replies = new LookupReplies(remoting);
     }
 
     @Override
@@ -68,8 +72,28 @@ final class ClientRoutes implements Routes, HeartbeatSender {
     }
 
     @Override
-    public boolean updateRoute(String topic) {
-        return call(members.updateTopicRouteInfo, client.instance, topic);
+    public boolean hasProducers() {
+        return !client.applicationProducers(members.producerTable).isEmpty();
+    }
+
+    /**
+     * The client makes the only lookup, under its lock, so the route that is judged is the one that it would take. A
+     * withheld route is replaced by the cached one before the client reads the reply.
+     */
+    @Override
+    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
+        return replies.editing(
+                body -> {
+                    Object cached = client.table(members.topicRouteTable).get(topic);
+                    if (cached == null) {
+                        return body;
+                    }
+                    Object found = call(members.decodeRoute, null, body, members.route.type);
+                    return withholds.test(members.route.masters(cached), members.route.masters(found))
+                            ? Reflection.<byte[]>call(members.encodeRoute, cached)
+                            : body;
+                },
+                () -> call(members.updateTopicRouteInfo, client.instance, topic));
     }
 
     /** Returns a summary for each of these topics that has a cached route, and forgets those of all other topics. */
@@ -95,12 +119,12 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         Optional<Map<?, ?>> mappings = members.topicQueueMappingByBroker.map(field -> get(field, route));
         RouteSummary summary =
                 new RouteSummary(mappings.map(TreeMap<Object, Object>::new).toString());
-        for (Object broker : Reflection.<List<?>>call(members.getBrokerDatas, route)) {
-            summary.addBroker(call(members.nameOfBrokerData, broker), call(members.getBrokerAddrs, broker));
+        for (Object broker : Reflection.<List<?>>call(members.route.getBrokerDatas, route)) {
+            summary.addBroker(call(members.route.nameOfBrokerData, broker), call(members.route.getBrokerAddrs, broker));
         }
-        for (Object queues : Reflection.<List<?>>call(members.getQueueDatas, route)) {
-            String name = call(members.nameOfQueueData, queues);
-            summary.addQueues(name, call(members.getPerm, queues), call(members.getReadQueueNums, queues));
+        for (Object queues : Reflection.<List<?>>call(members.route.getQueueDatas, route)) {
+            String name = call(members.route.nameOfQueueData, queues);
+            summary.addQueues(name, call(members.route.getPerm, queues), call(members.route.getReadQueueNums, queues));
         }
         return summary;
     }

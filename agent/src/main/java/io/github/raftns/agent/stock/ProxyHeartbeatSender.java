@@ -79,12 +79,12 @@ final class ProxyHeartbeatSender implements HeartbeatSender {
     }
 
     private void addMasters(Object route, Map<String, Set<String>> byCluster, Map<String, Set<String>> byMaster) {
-        for (Object broker : Reflection.<List<?>>call(members.routes.getBrokerDatas, route)) {
-            Map<Long, String> addresses = call(members.routes.getBrokerAddrs, broker);
+        for (Object broker : Reflection.<List<?>>call(members.routes.route.getBrokerDatas, route)) {
+            Map<Long, String> addresses = call(members.routes.route.getBrokerAddrs, broker);
             String master = addresses.get(RouteSummary.MASTER_ID);
             Set<String> groups = byCluster.get(Reflection.<String>call(members.clusterOfBrokerData, broker));
             if (master != null && groups != null && byMaster.put(master, groups) == null) {
-                brokerNamesByAddress().putIfAbsent(master, call(members.routes.nameOfBrokerData, broker));
+                brokerNamesByAddress().putIfAbsent(master, call(members.routes.route.nameOfBrokerData, broker));
             }
         }
     }

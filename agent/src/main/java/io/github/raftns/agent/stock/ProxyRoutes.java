@@ -4,6 +4,7 @@ import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
 import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.Routes;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -22,6 +24,7 @@ import java.util.function.Function;
  */
 final class ProxyRoutes implements Routes {
     static final class Members extends ProxyViews {
+        final RouteDataMembers route = new RouteDataMembers(this);
         final Method topicCacheAsMap = method(topicCache.getType(), "asMap");
         final Method getTopicRouteData = method(viewType, "getTopicRouteData");
         final Method buildView = method(
@@ -95,12 +98,21 @@ final class ProxyRoutes implements Routes {
         }
     }
 
+    @Override
+    public boolean hasProducers() {
+        return true; // its cache does not say what a topic is used for
+    }
+
     /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
     @Override
-    public boolean updateRoute(String topic) {
+    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
         Optional<Object> present = lookUp(topic);
         Optional<Object> former = route(topic);
         if (!present.isPresent() || present.equals(former)) {
+            return false;
+        }
+        if (former.isPresent()
+                && withholds.test(members.route.masters(former.get()), members.route.masters(present.get()))) {
             return false;
         }
         // The proxy throws if an order configuration names an absent broker. A retry would delay other topics.

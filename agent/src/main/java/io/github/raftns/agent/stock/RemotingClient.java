@@ -12,10 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Wraps a {@code NettyRemotingClient}: its connections, its hooks and its awaited responses. Thread-safe. */
 class RemotingClient {
+    /** Several of these wrap one client, and add their hooks on different threads. */
+    private static final Object HOOKS_LOCK = new Object();
+
     final ClientMembers members;
     final Object client;
     final Map<String, String> extensions;
@@ -76,15 +80,28 @@ class RemotingClient {
 
     /** Adds an {@code RPCHook} behind those of the application. The listener gets the arguments of the named method. */
     void addHook(String methodName, Consumer<Object[]> listener) {
+        addHook((called, arguments) -> {
+            if (called.equals(methodName)) {
+                listener.accept(arguments);
+            }
+        });
+    }
+
+    /** Adds such a hook whose listener gets the name and the arguments of each method. */
+    void addHook(BiConsumer<String, Object[]> listener) {
+        synchronized (HOOKS_LOCK) {
+            appendHook(listener);
+        }
+    }
+
+    private void appendHook(BiConsumer<String, Object[]> listener) {
         Object present = get(members.rpcHooks, client);
         boolean isList = present instanceof List;
         Object hook = Reflection.implement(members.rpcHookType, (proxy, method, arguments) -> {
             if (!isList && present != null) {
                 Reflection.forward(method, present, arguments);
             }
-            if (method.getName().equals(methodName)) {
-                listener.accept(arguments);
-            }
+            listener.accept(method.getName(), arguments);
             return null;
         });
         // The list is replaced, because a send that is iterating over it would fail if it grew.

@@ -30,11 +30,15 @@ abstract class RemotingSends implements Sends {
     private final ClientMembers members;
     private final LongSupplier nanoClock;
     private final Map<Object, Send> pending = new ConcurrentHashMap<>(); // by opaque, which is unique in the process
+    private final Map<Integer, RemotingClient> pulls = new ConcurrentHashMap<>(); // by opaque
     private final Map<Object, String> addressOfChannel = new ConcurrentHashMap<>();
 
     /** Holds an opaque and a topic. The client runs its hooks and then puts the request into its table, on one thread. */
     @SuppressWarnings("ThreadLocalUsage") // each instance needs its own
     private final ThreadLocal<Map.Entry<Integer, String>> lastSend = new ThreadLocal<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // as above
+    private final ThreadLocal<Integer> lastPull = new ThreadLocal<>();
 
     private volatile BiConsumer<PendingSend, SendOutcome> ended; // null while it does not watch
 
@@ -71,6 +75,7 @@ abstract class RemotingSends implements Sends {
     public void stopWatching() {
         ended = null;
         pending.clear();
+        pulls.clear();
     }
 
     final void whileWatching(Runnable work) {
@@ -85,6 +90,7 @@ abstract class RemotingSends implements Sends {
         pending.values().stream()
                 .filter(send -> !send.remoting.pendingResponses().containsKey(send.opaque))
                 .forEach(send -> end(send.opaque));
+        pulls.entrySet().removeIf(pull -> !pull.getValue().pendingResponses().containsKey(pull.getKey()));
         addressOfChannel.keySet().removeIf(channel -> !Reflection.<Boolean>call(members.isActive, channel));
         return new ArrayList<>(pending.values());
     }
@@ -101,16 +107,17 @@ abstract class RemotingSends implements Sends {
     }
 
     @Override
-    public boolean hasRequestsOnClosedConnections() {
+    public boolean hasRequestsOnClosedConnections(boolean onlyPulls) {
         return senders.stream()
-                .flatMap(remoting -> remoting.pendingResponses().values().stream())
-                .anyMatch(this::isOnClosedConnection);
+                .flatMap(remoting -> remoting.pendingResponses().entrySet().stream())
+                .filter(request -> !onlyPulls || pulls.containsKey(request.getKey()))
+                .anyMatch(request -> isOnClosedConnection(request.getValue()));
     }
 
     @Override
-    public void failRequestsOnClosedConnections() {
+    public void failRequestsOnClosedConnections(boolean onlyPulls) {
         senders.forEach(remoting -> remoting.pendingResponses().forEach((opaque, future) -> {
-            if (isOnClosedConnection(future)) {
+            if ((!onlyPulls || pulls.containsKey(opaque)) && isOnClosedConnection(future)) {
                 call(sends.requestFail, remoting.client, opaque);
             }
         }));
@@ -122,7 +129,10 @@ abstract class RemotingSends implements Sends {
     }
 
     private void requested(Object request) {
-        if (SendCodes.isSend(call(members.getCode, request))) {
+        int code = call(members.getCode, request);
+        if (SendCodes.isPull(code)) {
+            lastPull.set(call(members.getOpaque, request));
+        } else if (SendCodes.isSend(code)) {
             Integer opaque = call(members.getOpaque, request);
             lastSend.set(new AbstractMap.SimpleImmutableEntry<>(opaque, sends.read(sends.topicOfHeader, request)));
             origins.requested(opaque, request);
@@ -130,6 +140,9 @@ abstract class RemotingSends implements Sends {
     }
 
     private void awaited(RemotingClient remoting, Integer opaque, Object future) {
+        if (opaque.equals(lastPull.get())) {
+            pulls.put(opaque, remoting);
+        }
         Map.Entry<Integer, String> last = lastSend.get();
         if (last != null && opaque.equals(last.getKey())) {
             Object channel = get(sends.channelOfFuture, future);

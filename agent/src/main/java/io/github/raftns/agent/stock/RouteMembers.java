@@ -24,15 +24,11 @@ final class RouteMembers extends Binding {
     final Method subscriptions = method(type("client.impl.consumer.MQConsumerInner"), "subscriptions");
     final Method getTopic = method(protocolType("heartbeat.SubscriptionData"), "getTopic");
 
-    private final Class<?> route = protocolType("route.TopicRouteData");
-    final Optional<Field> topicQueueMappingByBroker = fieldSinceRelease5(route, "topicQueueMappingByBroker");
-    final Method getBrokerDatas = method(route, "getBrokerDatas");
-    final Method getQueueDatas = method(route, "getQueueDatas");
-    final Method getBrokerAddrs = method(protocolType("route.BrokerData"), "getBrokerAddrs");
-    final Method nameOfBrokerData = method(getBrokerAddrs.getDeclaringClass(), "getBrokerName");
-    final Method getPerm = method(protocolType("route.QueueData"), "getPerm");
-    final Method getReadQueueNums = method(getPerm.getDeclaringClass(), "getReadQueueNums");
-    final Method nameOfQueueData = method(getPerm.getDeclaringClass(), "getBrokerName");
+    final RouteDataMembers route = new RouteDataMembers(this);
+    final Optional<Field> topicQueueMappingByBroker = fieldSinceRelease5(route.type, "topicQueueMappingByBroker");
+    private final Class<?> serializable = type("remoting.protocol.RemotingSerializable");
+    final Method encodeRoute = method(serializable, "encode");
+    final Method decodeRoute = method(serializable, "decode", byte[].class, Class.class);
 
     private final Constructor<?> newHeartbeatData = constructor(protocolType("heartbeat.HeartbeatData"));
     private final Method setClientID = method(newHeartbeatData.getDeclaringClass(), "setClientID", String.class);

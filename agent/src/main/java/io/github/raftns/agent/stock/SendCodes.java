@@ -3,7 +3,7 @@ package io.github.raftns.agent.stock;
 import io.github.raftns.agent.client.Reply;
 import io.github.raftns.agent.client.SendOutcome;
 
-/** Holds RocketMQ's codes for the requests that send messages, and for their responses. */
+/** Holds RocketMQ's codes for the requests that send or pull messages, and for the responses to sends. */
 final class SendCodes {
     static final int SYSTEM_ERROR = 1;
     static final int SYSTEM_BUSY = 2;
@@ -17,7 +17,15 @@ final class SendCodes {
     private static final int SEND_MESSAGE_V2 = 310;
     private static final int SEND_BATCH_MESSAGE = 320;
 
+    private static final int PULL_MESSAGE = 11;
+    private static final int LITE_PULL_MESSAGE = 361;
+    private static final int POP_MESSAGE = 200_050;
+
     private SendCodes() {}
+
+    static boolean isPull(int requestCode) {
+        return requestCode == PULL_MESSAGE || requestCode == LITE_PULL_MESSAGE || requestCode == POP_MESSAGE;
+    }
 
     static boolean isSend(int requestCode) {
         return requestCode == SEND_MESSAGE || requestCode == SEND_MESSAGE_V2 || requestCode == SEND_BATCH_MESSAGE;

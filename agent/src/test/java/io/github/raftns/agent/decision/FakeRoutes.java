@@ -2,6 +2,7 @@ package io.github.raftns.agent.decision;
 
 import io.github.raftns.agent.client.Connection;
 import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.Routes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /** Has a producer of {@code orders} and a consumer of {@code payments}, and records lookups. */
 final class FakeRoutes implements Routes, HeartbeatSender {
@@ -18,6 +20,9 @@ final class FakeRoutes implements Routes, HeartbeatSender {
     final Set<String> withDefaultRoute = new HashSet<>();
     final List<String> lookups = new ArrayList<>();
     Runnable duringLookup = () -> {};
+    boolean hasProducers = true;
+    RouteMasters cached = new RouteMasters();
+    RouteMasters atServer = cached;
 
     @Override
     public Set<String> requestedTopics() {
@@ -40,9 +45,17 @@ final class FakeRoutes implements Routes, HeartbeatSender {
     }
 
     @Override
-    public boolean updateRoute(String topic) {
+    public boolean hasProducers() {
+        return hasProducers;
+    }
+
+    @Override
+    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
         lookups.add(topic);
         duringLookup.run();
+        if (!withholds.test(cached, atServer)) {
+            cached = atServer;
+        }
         return false;
     }
 

@@ -29,6 +29,7 @@ final class FakeSends extends TopicQueues implements Sends {
     int listingsOfTopics;
     boolean retriesBusy;
     boolean hasRequestsOnClosedConnections;
+    boolean hasSendsOnClosedConnections;
     BiConsumer<PendingSend, SendOutcome> ended;
     private final LongSupplier nanoClock;
     private final Set<String> undialled = new HashSet<>();
@@ -134,12 +135,13 @@ final class FakeSends extends TopicQueues implements Sends {
     }
 
     @Override
-    public boolean hasRequestsOnClosedConnections() {
-        return hasRequestsOnClosedConnections;
+    public boolean hasRequestsOnClosedConnections(boolean onlyPulls) {
+        return hasRequestsOnClosedConnections || (hasSendsOnClosedConnections && !onlyPulls);
     }
 
     @Override
-    public void failRequestsOnClosedConnections() {
+    public void failRequestsOnClosedConnections(boolean onlyPulls) {
+        hasSendsOnClosedConnections &= onlyPulls;
         hasRequestsOnClosedConnections = false;
     }
 

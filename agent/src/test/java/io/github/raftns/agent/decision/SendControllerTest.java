@@ -286,6 +286,19 @@ final class SendControllerTest {
     }
 
     @Test
+    void sendsOnAClosedConnectionAreFailedOnlyIfRepeatsAreAllowed() {
+        sends.hasRequestsOnClosedConnections = true;
+        sends.hasSendsOnClosedConnections = true;
+        client.run(500);
+        assertThat(sends.hasRequestsOnClosedConnections).isFalse();
+        assertThat(sends.hasSendsOnClosedConnections).isTrue();
+
+        client.addOptions("resendAfter=1s");
+        client.run(500);
+        assertThat(sends.hasSendsOnClosedConnections).isFalse();
+    }
+
+    @Test
     void aFaultInTheChoiceOfAQueueLeavesItToTheClient() {
         threeSendsToB("orders", SendOutcome.REFUSED);
         assertThat(sends.choice.choose(sends, OptionalInt.of(-1))).isEmpty();

@@ -92,7 +92,7 @@ final class ClosedConnectionE2E {
             StockApplication application = startReady(
                     lab,
                     ApplicationSpec.of(client, cluster.nameServers())
-                            .withAgent()
+                            .withAgent("resendAfter=30s")
                             // A broker forgets a consumer with its connection, until the next heartbeat.
                             .withFlags("-Dlab.timerMillis=1000")
                             .sending(SendMode.SYNC, TOPIC, PER_SECOND)

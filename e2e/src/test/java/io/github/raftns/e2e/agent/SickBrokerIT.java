@@ -119,7 +119,8 @@ final class SickBrokerIT {
      */
     @Test
     void aSendThatWaitsOnAClosedConnectionFailsBeforeItsTimeout() throws Exception {
-        StockApplication application = startProducer("poll=5s", SendMode.ORDERED, TOPIC, "-Dlab.sendMillis=60000");
+        StockApplication application =
+                startProducer("resendAfter=30s", SendMode.ORDERED, TOPIC, "-Dlab.sendMillis=60000");
         awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
         toBrokerA.silencePresentConnections();
         application.awaitMoreSends(12);

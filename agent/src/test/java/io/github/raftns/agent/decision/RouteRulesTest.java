@@ -1,0 +1,82 @@
+package io.github.raftns.agent.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.agent.client.RouteMasters;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RouteRulesTest {
+    private final FakeClient client = new FakeClient();
+    private final FakeRoutes routes = client.routes;
+    private final RouteMasters whole = route("a:0:a1:6 b:0:b1:6");
+
+    /** Reads brokers in the form {@code name:id:address:permission}. */
+    private static RouteMasters route(String brokers) {
+        var route = new RouteMasters();
+        for (String broker : brokers.split(" ", -1)) {
+            String[] parts = broker.split(":", -1);
+            route.addBroker(parts[0], Map.of(Long.valueOf(parts[1]), parts[2]));
+            route.addQueues(parts[0], Integer.parseInt(parts[3]));
+        }
+        return route;
+    }
+
+    @BeforeEach
+    void theClientHasBothMasters() {
+        routes.cached = whole;
+        routes.atServer = whole;
+    }
+
+    private void push(String brokers) {
+        client.run(1_000);
+        routes.atServer = route(brokers);
+        client.servers.push(client.servers.first, "orders");
+        client.run(100);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            a vanished name,          a:0:a1:6,                   false
+            only a slave,             a:0:a1:6 b:1:b2:6,          false
+            an acting slave,          a:0:a1:6 b:0:b2:4,          false
+            a loss and a new broker,  a:0:a1:6 c:0:c1:6,          false
+            a loss and a new master,  a:0:a2:6,                   false
+            a drain or a fence,       a:0:a1:6 b:0:b1:4,          true
+            a new master,             a:0:a1:6 b:0:b2:6,          true
+            a new broker,             a:0:a1:6 b:0:b1:6 c:0:c1:6, true
+            """)
+    void aProducerGetsOnlyRoutesThatKeepTheirMasters(String change, String brokers, boolean isPushed) {
+        push(brokers);
+        assertThat(routes.cached).as(change).isSameAs(isPushed ? routes.atServer : whole);
+    }
+
+    @Test
+    void aWithheldRouteIsLookedUpOnceAndTheNextMasterIsPushedAtOnce() {
+        push("a:0:a1:6 b:1:b2:6");
+        client.run(4_000);
+        assertThat(routes.lookups).containsExactly("orders");
+
+        push("a:0:a1:6 b:0:b2:6");
+        assertThat(routes.cached.address("b")).contains("b2");
+    }
+
+    @Test
+    void thePollOfAStockServerWithholdsToo() {
+        client.servers.first.leaderAgeMillis = null;
+        routes.atServer = route("a:0:a1:6");
+        client.run(11_000);
+        assertThat(routes.lookups).contains("orders");
+        assertThat(routes.cached).isSameAs(whole);
+    }
+
+    @Test
+    void anInstanceWithoutProducersGetsEveryRoute() {
+        routes.hasProducers = false;
+        push("a:0:a1:6");
+        assertThat(routes.cached).isSameAs(routes.atServer);
+    }
+}
