@@ -84,7 +84,7 @@ final class GrpcConsumer {
     }
 
     private void report(MessageView message) {
-        Report.received(bodyOf(message), label, brokerOf(message));
+        Report.received(bodyOf(message), label, brokerOf(message), message.getMessageId(), message.getBornTimestamp());
     }
 
     private static byte[] bodyOf(MessageView message) {

@@ -180,7 +180,12 @@ public final class PlanMain {
     private static void report(Plan.Client client, List<MessageExt> messages) {
         for (MessageExt message : messages) {
             int port = ((InetSocketAddress) message.getStoreHost()).getPort();
-            Report.received(message.getBody(), client.group, Integer.toString(port));
+            Report.received(
+                    message.getBody(),
+                    client.group,
+                    Integer.toString(port),
+                    message.getMsgId(),
+                    message.getBornTimestamp());
         }
     }
 

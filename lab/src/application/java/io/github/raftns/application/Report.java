@@ -45,6 +45,12 @@ public final class Report {
         print("RECEIVED", new String(body, StandardCharsets.UTF_8), topic, broker, System.currentTimeMillis());
     }
 
+    /** Also names the attempt of the send that has stored the message. */
+    public static void received(byte[] body, String topic, String broker, Object messageId, long bornMillis) {
+        String id = new String(body, StandardCharsets.UTF_8);
+        print("RECEIVED", id, topic, broker, System.currentTimeMillis(), messageId, bornMillis);
+    }
+
     public static void unacknowledged(byte[] body, String topic, String broker, Object reason) {
         print(
                 "UNACKNOWLEDGED",

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +26,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.APPLICATIONS)
 @Timeout(900)
 final class ApplicationComparisonE2E {
-    private static final int REPEATED_RUNS_SECONDS = Judgement.RUNS_MAX * 900;
+    /** The long form plays the trials of up to ten runs. */
+    private static final int TRIALS_SECONDS = 10 * 900;
 
     @Test
     void aBrokerPausesOnRocketmq4() throws Exception {
@@ -50,15 +50,23 @@ final class ApplicationComparisonE2E {
     }
 
     @Test
-    @Timeout(REPEATED_RUNS_SECONDS)
     void aBrokerIsKilledAndRestartedOnRocketmq4() throws Exception {
         assertNoCellFails(Part.of(Event.KILL, Releases.V4));
     }
 
     @Test
-    @Timeout(REPEATED_RUNS_SECONDS)
     void aBrokerIsKilledAndRestartedOnRocketmq5() throws Exception {
         assertNoCellFails(Part.of(Event.KILL, Releases.V5));
+    }
+
+    @Test
+    void aShortRestartMovesNoMoreKeysOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.RESTART, Releases.V4).withDefaults());
+    }
+
+    @Test
+    void aShortRestartMovesNoMoreKeysOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.RESTART, Releases.V5).withDefaults());
     }
 
     @Test
@@ -82,26 +90,47 @@ final class ApplicationComparisonE2E {
     }
 
     @Test
-    @Timeout(REPEATED_RUNS_SECONDS)
     void aBrokerPausesUnderDefaultClientsOfRocketmq4() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withDefaults());
     }
 
     @Test
-    @Timeout(REPEATED_RUNS_SECONDS)
     void aBrokerPausesUnderDefaultClientsOfRocketmq5() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V5).withDefaults());
     }
 
     @Test
-    @Timeout(REPEATED_RUNS_SECONDS)
     void aBrokerIsKilledUnderDefaultClientsOfRocketmq5() throws Exception {
         assertNoCellFails(Part.of(Event.KILL, Releases.V5).withDefaults());
     }
 
     @Test
+    @Timeout(TRIALS_SECONDS)
+    void racesAfterAPauseAreNoMoreFrequentOnRocketmq4() throws Exception {
+        assertNoRunFails(Trials.runsOf(Part.of(Event.PAUSE, Releases.V4).withDefaults()));
+    }
+
+    @Test
+    @Timeout(TRIALS_SECONDS)
+    void racesAfterAPauseAreNoMoreFrequentOnRocketmq5() throws Exception {
+        assertNoRunFails(Trials.runsOf(Part.of(Event.PAUSE, Releases.V5).withDefaults()));
+    }
+
+    @Test
+    @Timeout(TRIALS_SECONDS)
+    void racesAfterAKillAreNoMoreFrequentOnRocketmq4() throws Exception {
+        assertNoRunFails(Trials.runsOf(Part.of(Event.KILL, Releases.V4)));
+    }
+
+    @Test
+    @Timeout(TRIALS_SECONDS)
+    void racesAfterAKillAreNoMoreFrequentOnRocketmq5() throws Exception {
+        assertNoRunFails(Trials.runsOf(Part.of(Event.KILL, Releases.V5).withDefaults()));
+    }
+
+    @Test
     void aBrokerPausesUnderTheFormerAgent() throws Exception {
-        assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withAgent(Side.Agent.V0_4_0));
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withAgent(Side.Agent.FORMER));
     }
 
     @Test
@@ -135,16 +164,24 @@ final class ApplicationComparisonE2E {
     }
 
     private static void assertNoCellFails(Part part) throws IOException, InterruptedException {
-        assertThat(part.cells()).as("the chosen cells").isNotEmpty();
-        List<Map<Cell, Map<Side, Outcome>>> runs = new ArrayList<>();
-        do {
-            String label = part.label() + (runs.isEmpty() ? "" : "-run-" + (runs.size() + 1));
-            try (Lab lab = Lab.open(label, Duration.ofMinutes(15))) {
-                runs.add(new PartRun(lab, part).play(tableOf(label)));
+        assertNoRunFails(List.of(part));
+    }
+
+    private static void assertNoRunFails(List<Part> runs) throws IOException, InterruptedException {
+        assertThat(runs)
+                .as("the runs of the chosen cells")
+                .flatExtracting(Part::cells)
+                .isNotEmpty();
+        List<String> failures = new ArrayList<>();
+        for (Part run : runs) {
+            try (Lab lab = Lab.open(run.label(), Duration.ofMinutes(15))) {
+                failures.addAll(new PartRun(lab, run).play(tableOf(run.label())));
             }
-        } while (Judgement.needsAnotherRun(part, runs));
-        assertThat(Judgement.lastingFailures(part, runs))
-                .as("the failures in all of %s runs, whose tables are beside %s", runs.size(), tableOf(part.label()))
+        }
+        assertThat(failures)
+                .as(
+                        "the failures in %s",
+                        runs.stream().map(run -> tableOf(run.label())).toList())
                 .isEmpty();
     }
 }

@@ -102,6 +102,9 @@ final class Applications {
             // apart.
             spec = spec.with("topicRouteServiceCacheRefreshSeconds", 32);
         }
+        if (part.event() == Event.RESTART) {
+            spec = spec.with("topicRouteServiceCacheRefreshSeconds", Timeline.RESTART_PROXY_REFRESH_SECONDS);
+        }
         return new ProxySpec(configured(spec.process(), side.agent()), spec.settings());
     }
 
@@ -169,11 +172,12 @@ final class Applications {
 
     private List<PlannedClient> clients(Cell cell, Side side, Timeline timeline) {
         List<Role> roles = rolesOf(cell.workload());
-        List<Cell> cells = part.cells();
-
+        long startMillis = timeline.startOf(cell, part);
         return IntStream.range(0, roles.size())
                 .mapToObj(member -> new PlannedClient(
-                        timeline.startOf(cell, cells) + member * MEMBER_GAP_MILLIS,
+                        cell.workload().startsInTheEvent() && member > 0
+                                ? timeline.lateStartMillis()
+                                : startMillis + member * MEMBER_GAP_MILLIS,
                         roles.get(member),
                         cell.group(side),
                         cell.group(side) + "-" + (cell.workload().sharesClientInstance() ? 0 : member),
@@ -194,7 +198,7 @@ final class Applications {
     }
 
     private Interval otherRate(Cell cell, Side side, long eventMillis) {
-        if (Judgement.boundsFailedSends(part.event(), cell, side.agent())) {
+        if (cell.workload() == Workload.BURST || Judgement.boundsFailedSends(part.event(), cell, side.agent())) {
             return new Interval(eventMillis - 500, eventMillis + 3_500);
         }
         if (cell.workload() == Workload.TRANSACTIONAL) {
@@ -230,12 +234,18 @@ final class Applications {
         return List.of(client == Client.GRPC ? proxies.get(side).grpc() : deployment.address(side.server()));
     }
 
-    /** Names the clients that did not start, or so late that their polls are out of phase with the other sides. */
-    List<String> startFailures(Timeline timeline) {
+    /**
+     * Names the clients that were due before that time and did not start, or so late that their polls are out of phase
+     * with the other sides.
+     */
+    List<String> startFailures(Timeline timeline, long untilMillis) {
         List<String> failures = new ArrayList<>();
         for (Cell cell : part.cells()) {
             for (Side side : part.sides()) {
                 for (PlannedClient client : clients(cell, side, timeline)) {
+                    if (client.startMillis() >= untilMillis) {
+                        continue;
+                    }
                     Optional<Long> late = client.startedIn(jvms.get(Jvm.of(cell.client(), side)))
                             .map(millis -> millis - client.startMillis());
                     if (late.isEmpty()) {
@@ -256,7 +266,6 @@ final class Applications {
     Stream<Receipt> receipts() {
         return jvms.values().stream()
                 .flatMap(jvm -> jvm.receipts().stream())
-                .map(receipt ->
-                        new Receipt(receipt.id(), receipt.topic(), deployment.brokerOf(receipt), receipt.millis()));
+                .map(receipt -> receipt.withBroker(deployment.brokerOf(receipt)));
     }
 }

@@ -41,7 +41,7 @@ final class BrokerFiles {
     /** A group of lite topics names their parent topic, which has its own name here. */
     private static String group(String name, Workload workload) {
         String attributes = workload == Workload.LITE_TOPICS ? "\"lite.bind.topic\":\"" + name + "\"" : "";
-        boolean orderly = workload == Workload.FIFO || workload == Workload.LITE_TOPICS;
+        boolean orderly = workload.consumesInOrder() && workload.runsWith(Client.GRPC);
         return "{\"groupName\":\"%s\",\"consumeMessageOrderly\":%s,\"attributes\":{%s}}"
                 .formatted(name, orderly, attributes);
     }

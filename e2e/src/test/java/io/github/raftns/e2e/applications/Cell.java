@@ -1,9 +1,26 @@
 package io.github.raftns.e2e.applications;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
-/** Names one workload with one client. It has a group on each side, and with a producer also a topic on each. */
-record Cell(Workload workload, Client client) {
+/**
+ * Names one workload with one client. It has a group on each side, and with a producer also a topic on each.
+ *
+ * @param number counts from 1 in a part that plays the same workload and client several times, and is otherwise 0
+ */
+record Cell(Workload workload, Client client, int number) {
+    Cell(Workload workload, Client client) {
+        this(workload, client, 0);
+    }
+
+    /** Returns so many cells like this one, each with clients, groups and topics of its own. */
+    List<Cell> times(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(each -> new Cell(workload, client, each))
+                .toList();
+    }
+
     String group(Side side) {
         return toString().replace(' ', '-').replace('.', '_') + "-" + side;
     }
@@ -21,6 +38,7 @@ record Cell(Workload workload, Client client) {
 
     @Override
     public String toString() {
-        return workload.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + client.label();
+        return workload.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + client.label()
+                + (number == 0 ? "" : " " + number);
     }
 }

@@ -14,6 +14,11 @@ enum Client {
         this.label = label;
     }
 
+    /** Returns whether, by default, it closes a connection on which a request has timed out. For gRPC, the proxy does. */
+    boolean closesAfterTimeout() {
+        return this != V4_7_1;
+    }
+
     /** Returns the release of a remoting client, or {@code grpc}. */
     String label() {
         return label;

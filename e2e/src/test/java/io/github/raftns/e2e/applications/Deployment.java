@@ -60,6 +60,12 @@ final class Deployment {
             StockBroker.start(lab, master(AFFECTED).asSlave(1), files).awaitRegistered(addresses());
         }
         brokers.awaitRegistered(addresses());
+        for (String topic : part.unorderedTopics()) {
+            RawClient.require(
+                    address(Side.Server.RAFTNS),
+                    RequestCode.PUT_KV,
+                    Map.of("namespace", "UNORDERED_TOPICS", "key", topic, "value", "true"));
+        }
         for (Side.Server server : Side.Server.values()) {
             markOrderedTopics(server);
             for (String topic : part.groupsOf(Workload.STATIC_TOPIC::equals)) {
@@ -124,7 +130,7 @@ final class Deployment {
     void beginEvent() throws InterruptedException {
         switch (part.event()) {
             case PAUSE, PAUSE_PAST_LEASE -> affected().process().pause();
-            case KILL -> affected().process().kill();
+            case KILL, RESTART -> affected().process().kill();
             case GAIN ->
                 part.topics()
                         .forEach(topic -> affected()
@@ -136,7 +142,7 @@ final class Deployment {
     void endEvent() throws InterruptedException {
         switch (part.event()) {
             case PAUSE, PAUSE_PAST_LEASE -> affected().process().resume();
-            case KILL -> affected().process().restart();
+            case KILL, RESTART -> affected().process().restart();
             case GAIN -> {}
             case DRAIN -> setDrained(false);
         }

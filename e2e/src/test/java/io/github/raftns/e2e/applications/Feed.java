@@ -12,6 +12,7 @@ import java.util.List;
 final class Feed {
     static final String BUSY_TOPIC = "busy";
     static final String IDLE_TOPIC = "idle";
+    static final List<String> TOPICS = List.of(BUSY_TOPIC, IDLE_TOPIC);
 
     private final Deployment deployment;
     private final List<Send> sends = new ArrayList<>();
@@ -31,7 +32,7 @@ final class Feed {
             return;
         }
         String id = broker + "/" + queue + ":" + number;
-        for (String topic : number == 0 || afterEvent ? List.of(BUSY_TOPIC, IDLE_TOPIC) : List.of(BUSY_TOPIC)) {
+        for (String topic : number == 0 || afterEvent ? TOPICS : List.of(BUSY_TOPIC)) {
             long startMillis = System.currentTimeMillis();
             deployment.store(broker, topic, queue, id);
             sends.add(new Send(id, topic, startMillis, System.currentTimeMillis(), broker, ""));

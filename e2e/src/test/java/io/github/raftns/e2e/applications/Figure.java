@@ -3,7 +3,10 @@ package io.github.raftns.e2e.applications;
 import io.github.raftns.lab.comparison.Counts;
 import java.util.Locale;
 
-/** Lists what the comparison judges of an {@link Outcome}: the lab's six counts, and three times in seconds, rounded up. */
+/**
+ * Lists what the comparison judges of an {@link Outcome}: the lab's six counts, the keys that moved, the most copies of one
+ * send, and three times in seconds, rounded up.
+ */
 enum Figure {
     FAILED,
     SLOW,
@@ -11,6 +14,8 @@ enum Figure {
     REPEATED,
     REORDERED,
     LATE,
+    MOVED_KEYS,
+    COPIES,
     HEALTHY_BROKER_DELAY,
     AFFECTED_BROKER_DELAY,
     LAST_FAILED_SEND;
@@ -19,10 +24,17 @@ enum Figure {
         return switch (this) {
             case FAILED, SLOW, LOST, REPEATED, REORDERED, LATE ->
                 outcome.counts().of(Counts.Kind.valueOf(name()));
+            case MOVED_KEYS -> outcome.movedKeys();
+            case COPIES -> outcome.copies();
             case HEALTHY_BROKER_DELAY -> seconds(outcome.healthyDelayMillis());
             case AFFECTED_BROKER_DELAY -> seconds(outcome.affectedDelayMillis());
             case LAST_FAILED_SEND -> seconds(outcome.recoveryMillis());
         };
+    }
+
+    /** Returns whether this figure tells where messages were stored, which no timer of a consumer can change. */
+    boolean isOfStoredMessages() {
+        return this == MOVED_KEYS || this == COPIES;
     }
 
     private static long seconds(long millis) {

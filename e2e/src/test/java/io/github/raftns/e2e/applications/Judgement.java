@@ -2,7 +2,6 @@ package io.github.raftns.e2e.applications;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,24 +13,21 @@ import java.util.stream.Stream;
  * {@link KnownDifference}. It is compared with stock without an agent, and also with stock with the same agent, so a fault
  * of the agent does not excuse itself.
  *
+ * <p>Moved keys and copies hold for the agent under either server. Only a topic that is named as unordered has an
+ * allowance for keys, and nothing has one for copies. Chance decides how many sends a client retries, but not how often it
+ * retries one. So the figure is the most copies of one send, and a burst makes sure that stock's client shows its most.
+ *
  * <p>Two figures are not compared. A consumer that is not orderly has no order. And a free producer with the agent sends
  * faster than stock's during a pause, so its failed sends have the limit that the agent promises.
  *
  * <p>A broker checks about a fifth of the transactions twice under either server, and in a long pause twice as many
- * sends succeed under raftns. So the repeats of transactions are compared for each acknowledged message.
+ * sends succeed with the agent. So the repeats of transactions are compared for each acknowledged message.
  */
 final class Judgement {
     private static final int FAILED_SENDS_WITH_AGENT_MAX = 5;
 
-    /** If a race delays half of all consumers, one cell in 16,000 fails by chance after this many runs. */
-    static final int RUNS_MAX = 7;
-
     /** @param figure empty if the side had too little traffic to show anything */
     record Failure(Cell cell, Side side, Optional<Figure> figure, long value, long limit) {
-        boolean isOfSameFigure(Failure other) {
-            return cell.equals(other.cell) && side.equals(other.side) && figure.equals(other.figure);
-        }
-
         @Override
         public String toString() {
             return cell + " on " + side + ": "
@@ -42,74 +38,75 @@ final class Judgement {
 
     private Judgement() {}
 
-    static List<Failure> failures(Part part, Cell cell, Map<Side, Outcome> outcomes) {
-        return failures(part, cell, outcomes, EnumSet.allOf(KnownDifference.class));
-    }
-
-    /**
-     * Returns the figures in which every run under raftns is worse than every run under stock, without the rows that
-     * {@linkplain KnownDifference#FOR_SINGLE_RUNS excuse only single runs}. A race can hit half of all consumers under
-     * either server, so medians would differ by chance.
-     */
-    static List<Failure> lastingFailures(Part part, List<Map<Cell, Map<Side, Outcome>>> runs) {
-        List<Failure> lasting = new ArrayList<>();
-        for (Cell cell : runs.get(0).keySet()) {
-            List<List<Failure>> byPair = runs.stream()
-                    .flatMap(stock -> runs.stream().map(raftns -> combine(stock.get(cell), raftns.get(cell))))
-                    .map(sides -> failures(part, cell, sides, EnumSet.complementOf(KnownDifference.FOR_SINGLE_RUNS)))
-                    .toList();
-            byPair.get(0).stream()
-                    .filter(failure ->
-                            byPair.stream().allMatch(pair -> pair.stream().anyMatch(failure::isOfSameFigure)))
-                    .forEach(lasting::add);
-        }
-        return lasting;
-    }
-
-    /** Returns stock's sides of one run with raftns's sides of another. */
-    private static Map<Side, Outcome> combine(Map<Side, Outcome> stock, Map<Side, Outcome> raftns) {
-        Map<Side, Outcome> sides = new LinkedHashMap<>(stock);
-        sides.replaceAll((side, outcome) -> side.server() == Side.Server.RAFTNS ? raftns.get(side) : outcome);
-        return sides;
-    }
-
-    /** Returns whether a part whose runs have each passed must run again. */
-    static boolean needsAnotherRun(Part part, List<Map<Cell, Map<Side, Outcome>>> runs) {
-        return runs.size() < RUNS_MAX && !lastingFailures(part, runs).isEmpty();
-    }
-
-    private static List<Failure> failures(
-            Part part, Cell cell, Map<Side, Outcome> outcomes, Set<KnownDifference> rows) {
+    static List<Failure> failures(Part part, Map<Cell, Map<Side, Outcome>> run) {
         List<Failure> failures = new ArrayList<>();
-        outcomes.forEach((side, outcome) -> {
+        run.forEach((cell, sides) -> sides.forEach((side, outcome) -> {
             if (!outcome.hadTraffic()) {
                 failures.add(new Failure(cell, side, Optional.empty(), 0, 0));
             }
-            if (side.server() == Side.Server.RAFTNS) {
-                for (Figure figure : Figure.values()) {
-                    long limit = limit(part, cell, side, figure, outcomes, rows);
+            for (Figure figure : Figure.values()) {
+                if (isJudged(part, cell, side, figure)) {
+                    long limit = limitInRun(part, cell, side, figure, run);
                     if (figure.of(outcome) > limit) {
                         failures.add(new Failure(cell, side, Optional.of(figure), figure.of(outcome), limit));
                     }
                 }
             }
-        });
+        }));
         return failures;
     }
 
-    private static long limit(
-            Part part, Cell cell, Side side, Figure figure, Map<Side, Outcome> outcomes, Set<KnownDifference> rows) {
-        if (figure == Figure.REORDERED && !cell.workload().consumesInOrder()) {
-            return Long.MAX_VALUE;
+    /** Names the cells of a restart in which stock's producer did not see what its phase was chosen for. */
+    static List<String> missedPhases(Map<Cell, Map<Side, Outcome>> run) {
+        return run.keySet().stream()
+                .filter(cell -> (run.get(cell).get(Side.STOCK).movedKeys() > 0) != (cell.number() == 1))
+                .map(cell -> cell + " did not poll in its phase of the restart; is the machine busy?")
+                .toList();
+    }
+
+    /** A burst and a restart are there to show where messages are stored. {@link Trials} judges the rest of its cells. */
+    private static boolean isJudged(Part part, Cell cell, Side side, Figure figure) {
+        if (figure.isOfStoredMessages()) {
+            return !side.equals(Side.STOCK);
         }
-        if (figure == Figure.FAILED && boundsFailedSends(part.event(), cell, side.agent())) {
-            return FAILED_SENDS_WITH_AGENT_MAX;
+        boolean hasAllFigures = cell.number() == 0 && cell.workload() != Workload.BURST;
+        return side.server() == Side.Server.RAFTNS && (hasAllFigures || figure == Figure.LOST);
+    }
+
+    private static long limitInRun(Part part, Cell cell, Side side, Figure figure, Map<Cell, Map<Side, Outcome>> run) {
+        Map<Side, Outcome> sides = run.get(cell);
+        if (figure == Figure.COPIES) {
+            Cell burst = cell.workload().sendsByKey() ? cell : new Cell(Workload.BURST, cell.client());
+            return Math.max(
+                    sides.get(Side.STOCK).copies(),
+                    run.getOrDefault(burst, sides).get(Side.STOCK).copies());
         }
-        return Stream.of(Side.STOCK, new Side(Side.Server.STOCK, side.agent()))
-                .mapToLong(stock -> underStock(figure, cell, outcomes.get(stock), outcomes.get(side)))
-                .map(value -> KnownDifference.limit(figure, new KnownDifference.Case(part, cell, side, value), rows))
+        return (figure == Figure.MOVED_KEYS ? Stream.of(Side.STOCK) : controlsOf(side))
+                .map(stock -> underStock(figure, cell, sides.get(stock), sides.get(side)))
+                .map(value -> new KnownDifference.Case(part, cell, side, value))
+                .mapToLong(compared -> limit(figure, compared, EnumSet.allOf(KnownDifference.class)))
                 .min()
                 .orElseThrow();
+    }
+
+    /** Returns the sides with which a side of raftns is compared. */
+    static Stream<Side> controlsOf(Side side) {
+        return Stream.of(Side.STOCK, new Side(Side.Server.STOCK, side.agent())).distinct();
+    }
+
+    /** Returns the highest value that passes by these rows. */
+    static long limit(Figure figure, KnownDifference.Case compared, Set<KnownDifference> rows) {
+        if (figure == Figure.REORDERED && !compared.workload().consumesInOrder()) {
+            return Long.MAX_VALUE;
+        }
+        if (figure == Figure.FAILED && compared.hasFastSends()) {
+            return FAILED_SENDS_WITH_AGENT_MAX;
+        }
+        return compared.underStock()
+                + rows.stream()
+                        .mapToInt(known -> known.size(figure, compared))
+                        .max()
+                        .orElse(0);
     }
 
     /** Returns stock's figure. Its repeats of transactions are scaled to as many messages as raftns has acknowledged. */

@@ -1,6 +1,7 @@
 package io.github.raftns.e2e.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.github.raftns.lab.comparison.Counts;
 import io.github.raftns.lab.comparison.Traffic;
@@ -11,7 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,8 @@ final class JudgementTest {
     private static final Side RAFTNS = new Side(Side.Server.RAFTNS, Side.Agent.NONE);
     private static final Side STOCK_WITH_AGENT = new Side(Side.Server.STOCK, Side.Agent.CURRENT);
     private static final Side RAFTNS_WITH_AGENT = new Side(Side.Server.RAFTNS, Side.Agent.CURRENT);
+
+    private static final Part TRIED = PAUSE.withDefaults().repeating(List.of(new Cell(Workload.FREE, Client.V5_5_1)));
 
     /** Each word is a message's id and a second. A key is named after its broker. */
     private static final String SENT = "a:0@99 b:0@99 a:1@110 b:1@126 b:2@130 a:2@150";
@@ -59,11 +62,87 @@ final class JudgementTest {
     }
 
     @Test
-    void aFenceMayReorderOnlySoManyMessagesOfAnUnmarkedTopic() {
-        assertThat(judge(Workload.KEYED, PROMPT, reading(SENT + " b:1@151".repeat(12))))
+    void aFenceMayReorderOnlySoManyMessagesOfATopicThatIsNamedAsUnordered() {
+        assertThat(judge(Workload.KEYED_UNORDERED, PROMPT, reading(SENT + " b:1@151".repeat(12))))
                 .isEmpty();
-        assertThat(judge(Workload.KEYED, PROMPT, reading(SENT + " b:1@151".repeat(13))))
+        assertThat(judge(Workload.KEYED_UNORDERED, PROMPT, reading(SENT + " b:1@151".repeat(13))))
                 .containsExactly("reordered");
+        assertThat(judge(Workload.KEYED, PROMPT, reading(SENT + " b:1@151"))).containsExactly("reordered");
+    }
+
+    @Test
+    void aKeyMayMoveInAHangOnlyIfItsTopicIsNamedAsUnorderedAndNotMarked() {
+        Traffic moved = new Traffic(
+                PROMPT.sends(),
+                PROMPT.receipts().stream()
+                        .map(read -> read.id().equals("b:1") ? read.withBroker("broker-a") : read)
+                        .toList());
+
+        for (Workload workload : Workload.values()) {
+            boolean fails = workload.sendsByKey() && workload != Workload.KEYED_UNORDERED;
+            assertThat(judge(workload, PROMPT, moved))
+                    .as("%s", workload)
+                    .isEqualTo(fails ? List.of("moved keys") : List.of());
+        }
+    }
+
+    @Test
+    void inARestartTheAgentMayMoveAKeyOnlyOfAProducerThatMovesItWithoutTheAgent() {
+        Part part = Part.of(Event.RESTART, Part.Releases.V5).withDefaults();
+        List<Cell> phases = new Cell(Workload.KEYED, Client.V5_5_1).times(2);
+        Map<Side, Outcome> allMove = Map.of(Side.STOCK, storing(2, 1), STOCK_WITH_AGENT, storing(2, 1));
+        Map<Side, Outcome> agentMoves = Map.of(Side.STOCK, storing(0, 1), STOCK_WITH_AGENT, storing(1, 1));
+        Map<Cell, Map<Side, Outcome>> run = Map.of(phases.get(0), allMove, phases.get(1), agentMoves);
+
+        assertThat(Judgement.failures(part, run))
+                .map(Object::toString)
+                .containsExactly("keyed 5.5.1 2 on stock-agent: moved keys is 1, and may be 0");
+        assertThat(Judgement.missedPhases(run)).isEmpty();
+        assertThat(Judgement.missedPhases(Map.of(phases.get(0), agentMoves, phases.get(1), allMove)))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FREE, 1, 1, 1, false",
+        "FREE, 1, 1, 2, true",
+        "FREE, 1, 2, 2, false",
+        "FREE, 2, 2, 3, true",
+        "TRANSACTIONAL, 1, 1, 2, true",
+        "KEYED, 1, 2, 2, true",
+        "KEYED_UNORDERED, 1, 2, 2, true"
+    })
+    void noSendMayHaveMoreCopiesThanItsClientMakesUnderStock(
+            Workload workload, int underStock, int inStocksBurst, int withAgent, boolean fails) {
+        Map<Cell, Map<Side, Outcome>> run = Map.of(
+                new Cell(workload, Client.V5_5_1),
+                Map.of(
+                        Side.STOCK,
+                        storing(0, underStock),
+                        STOCK_WITH_AGENT,
+                        storing(0, withAgent),
+                        RAFTNS_WITH_AGENT,
+                        storing(0, withAgent)),
+                new Cell(Workload.BURST, Client.V5_5_1),
+                Map.of(Side.STOCK, storing(0, inStocksBurst)));
+
+        assertThat(Judgement.failures(PAUSE.withDefaults(), run))
+                .map(failure -> failure.figure().orElseThrow())
+                .isEqualTo(fails ? List.of(Figure.COPIES, Figure.COPIES) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAUSE, 99, 2", "KILL, 99, 0", "KILL, 101, 2"})
+    void theCopiesOfASendCountUnlessItWasUnderWayAsTheBrokerDied(Event event, long second, int copies) {
+        Traffic retried = new Traffic(
+                List.of(new Send("0:0", "topic", second * 1_000, (second + 2) * 1_000, "broker-a", "")),
+                Stream.of("broker-a", "broker-b")
+                        .map(broker ->
+                                new Receipt("0:0", "topic", broker, 130_000, Optional.of(new Receipt.Attempt("id", 0))))
+                        .toList());
+
+        assertThat(Outcome.of(retried, Workload.FREE, event, TIMELINE, 200_000).copies())
+                .isEqualTo(copies);
     }
 
     @ParameterizedTest
@@ -104,71 +183,77 @@ final class JudgementTest {
         assertThat(judged.apply(limit + 1)).containsExactly("repeated");
     }
 
-    /** Each word is one run: the seconds of delay at the affected broker under stock and under raftns. */
+    /** The delays are in seconds. So many trials of each side have the long one, and the others the short one. */
     @ParameterizedTest
     @CsvSource({
-        "0:10, false, false",
-        "130:0, false, false",
-        "130:135, false, false",
-        "0:130, true, true",
-        "0:130 0:0, false, false",
-        "0:130 130:130, false, false",
-        "0:130 20:60, true, true",
-        "0:130 50:130 0:60, false, false",
-        "0:130 0:130 0:130 0:130 0:130 0:130 0:0, false, false",
-        "0:130 0:130 0:130 0:130 0:130 0:130 0:130, false, true"
+        "0, 130, 0, 9, false",
+        "0, 130, 0, 10, true",
+        "0, 130, 6, 15, false",
+        "0, 130, 6, 16, true",
+        "0, 130, 16, 0, false",
+        "0, 10, 0, 16, false",
+        "0, 11, 0, 16, true",
+        "30, 40, 0, 16, false",
+        "30, 130, 0, 16, true"
     })
-    void aPartThatNeedsALongDelayRunsUntilRaftnsIsNoLongerAlwaysWorse(String delays, boolean runsAgain, boolean lasts) {
-        Part part = PAUSE.withDefaults();
-        List<Map<Cell, Map<Side, Outcome>>> runs = delaying(delays);
+    void aCellFailsIfRaftnsIsHitInTenMoreTrialsThanStock(
+            int brief, int lengthy, int stockHits, int raftnsHits, boolean fails) {
+        assertThat(failsTrials(TRIED, delayed(brief), delayed(lengthy), stockHits, raftnsHits))
+                .isEqualTo(fails);
+    }
 
-        assertThat(runs)
-                .allSatisfy(run -> run.forEach((cell, sides) ->
-                        assertThat(Judgement.failures(part, cell, sides)).isEmpty()));
-        assertThat(Judgement.needsAnotherRun(part, runs)).isEqualTo(runsAgain);
-        assertThat(Judgement.lastingFailures(part, runs)).hasSize(lasts ? 1 : 0);
+    @Test
+    void theTrialsFindAFaultThatStrikesFourInFiveAndRarelyFailEqualSides() {
+        assertThat(chanceOfFailure(0, 0.8)).isCloseTo(0.973, within(0.0005));
+        assertThat(chanceOfFailure(0.5, 0.5)).isCloseTo(0.00027, within(0.000005));
+        for (double rate : List.of(0.05, 0.2, 0.4, 0.6, 0.9)) {
+            assertThat(chanceOfFailure(rate, rate)).isLessThan(0.00027);
+        }
+    }
+
+    @Test
+    void theShortFormHasTrialsOfEveryRace() {
+        List<KnownDifference.Case> tried = Stream.of(Event.PAUSE, Event.KILL)
+                .flatMap(event -> Trials.runsOf(Part.of(event, Part.Releases.V5).withDefaults()).stream())
+                .flatMap(run -> run.repeated().stream()
+                        .flatMap(
+                                cell -> run.sides().stream().map(side -> new KnownDifference.Case(run, cell, side, 0))))
+                .toList();
+
+        assertThat(KnownDifference.RACES).allMatch(race -> tried.stream().anyMatch(race::appliesTo));
     }
 
     @ParameterizedTest
-    @CsvSource({"PAUSE, TRANSACTIONAL, 5, 12", "PAUSE, BROADCASTING, 3, 12", "KILL, CLUSTERING, 12, 15"})
-    void aRaceExcusesLateMessagesOnlyInASingleRun(Event event, Workload workload, int inEveryRun, int inOneRun) {
+    @CsvSource({"PAUSE, TRANSACTIONAL, 3, 12", "PAUSE, BROADCASTING, 3, 12", "KILL, CLUSTERING, 12, 15"})
+    void aRaceExcusesLateMessagesOnlyInASingleRun(Event event, Workload workload, int inEveryTrial, int inOneRun) {
         Part part = Part.of(event, Part.Releases.V5).withDefaults();
-        IntFunction<Outcome> late =
-                count -> new Outcome(true, new Counts(200, Map.of(Counts.Kind.LATE, count)), 0, 0, 0, 0);
-        IntFunction<List<Judgement.Failure>> lasting = count -> Judgement.lastingFailures(
-                part,
-                List.of(Map.of(
-                        new Cell(workload, Client.V5_5_1),
-                        Map.of(Side.STOCK, late.apply(0), RAFTNS, late.apply(count)))));
+        Part tried = part.repeating(List.of(new Cell(workload, Client.V5_5_1)));
+        IntFunction<Outcome> late = count -> counting(Counts.Kind.LATE, count);
 
-        assertThat(lasting.apply(inEveryRun)).isEmpty();
-        assertThat(lasting.apply(inEveryRun + 1)).hasSize(1);
+        assertThat(failsTrials(tried, late.apply(0), late.apply(inEveryTrial), 0, Trials.COUNT))
+                .isFalse();
+        assertThat(failsTrials(tried, late.apply(0), late.apply(inEveryTrial + 1), 0, Trials.COUNT))
+                .isTrue();
         assertThat(judgeCounts(part, workload, Counts.Kind.LATE, 0, inOneRun)).isEmpty();
         assertThat(judgeCounts(part, workload, Counts.Kind.LATE, 0, inOneRun + 1))
                 .containsExactly("late");
     }
 
     @Test
-    void aDefaultClientMayFailSendsUntilItsFirstPollOnlyInASingleRun() {
+    void aDefaultClientMayFailSendsForTheWholePauseOnlyInASingleRun() {
         assertExcusedOnlyInASingleRunWithDefaults(
                 new Cell(Workload.FREE, Client.V5_5_1),
                 RAFTNS,
-                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 0, seconds * 1_000L),
-                21);
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, 0, seconds * 1_000L),
+                25);
         assertExcusedOnlyInASingleRunWithDefaults(
-                new Cell(Workload.FREE, Client.V5_5_1),
-                RAFTNS,
-                sends -> new Outcome(true, new Counts(200, Map.of(Counts.Kind.FAILED, sends)), 0, 0, 0, 0),
-                7);
+                new Cell(Workload.FREE, Client.V5_5_1), RAFTNS, sends -> counting(Counts.Kind.FAILED, sends), 9);
     }
 
     @Test
     void aMessageThatIsPoppedAsTheBrokerPausesMayStayInvisibleOnlyInASingleRun() {
         assertExcusedOnlyInASingleRunWithDefaults(
-                new Cell(Workload.FREE, Client.GRPC),
-                RAFTNS_WITH_AGENT,
-                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, seconds * 1_000L, 0),
-                40);
+                new Cell(Workload.FREE, Client.GRPC), RAFTNS_WITH_AGENT, JudgementTest::delayed, 40);
     }
 
     @Test
@@ -230,11 +315,50 @@ final class JudgementTest {
                 Side.STOCK, withFigure.apply(0), STOCK_WITH_AGENT, withFigure.apply(0), side, withFigure.apply(value));
         Part part = PAUSE.withDefaults();
 
-        assertThat(Judgement.failures(part, cell, sides.apply(limit))).isEmpty();
-        assertThat(Judgement.failures(part, cell, sides.apply(limit + 1))).hasSize(1);
-        assertThat(Judgement.failures(PAUSE, cell, sides.apply(limit))).hasSize(1);
-        assertThat(Judgement.lastingFailures(part, List.of(Map.of(cell, sides.apply(limit)))))
+        assertThat(Judgement.failures(part, Map.of(cell, sides.apply(limit)))).isEmpty();
+        assertThat(Judgement.failures(part, Map.of(cell, sides.apply(limit + 1))))
                 .hasSize(1);
+        assertThat(Judgement.failures(PAUSE, Map.of(cell, sides.apply(limit)))).hasSize(1);
+        assertThat(failsTrials(
+                        part.repeating(List.of(cell)), withFigure.apply(0), withFigure.apply(limit), 0, Trials.COUNT))
+                .isTrue();
+    }
+
+    /** The first trials of each server are hit, with and without the agent. */
+    private static boolean failsTrials(Part part, Outcome spared, Outcome hit, int stockHits, int raftnsHits) {
+        Map<Cell, Map<Side, Outcome>> run = new HashMap<>();
+        for (Cell trial : part.repeated().getFirst().times(Trials.COUNT)) {
+            Outcome stock = trial.number() <= stockHits ? hit : spared;
+            Outcome raftns = trial.number() <= raftnsHits ? hit : spared;
+            run.put(
+                    trial,
+                    Map.of(Side.STOCK, stock, STOCK_WITH_AGENT, stock, RAFTNS, raftns, RAFTNS_WITH_AGENT, raftns));
+        }
+        assertThat(Judgement.failures(part, run))
+                .as("the failures of single trials")
+                .isEmpty();
+        return Trials.hits(part, run).stream().anyMatch(Trials.Hits::fails);
+    }
+
+    /** Adds up the probabilities of all numbers of hits that the rule fails. */
+    private static double chanceOfFailure(double stockRate, double raftnsRate) {
+        double sum = 0;
+        for (int stock = 0; stock <= Trials.COUNT; stock++) {
+            for (int raftns = 0; raftns <= Trials.COUNT; raftns++) {
+                if (failsTrials(TRIED, delayed(0), delayed(130), stock, raftns)) {
+                    sum += binomial(stock, stockRate) * binomial(raftns, raftnsRate);
+                }
+            }
+        }
+        return sum;
+    }
+
+    private static double binomial(int hits, double rate) {
+        double ways = 1;
+        for (int i = 0; i < hits; i++) {
+            ways = ways * (Trials.COUNT - i) / (i + 1);
+        }
+        return ways * Math.pow(rate, hits) * Math.pow(1 - rate, Trials.COUNT - hits);
     }
 
     private static List<String> judge(Workload workload, Traffic stock, Traffic raftns) {
@@ -249,12 +373,11 @@ final class JudgementTest {
     }
 
     private static List<String> judgeCounts(Part part, Workload workload, Counts.Kind kind, int stock, int raftns) {
-        IntFunction<Outcome> counting = count -> new Outcome(true, new Counts(200, Map.of(kind, count)), 0, 0, 0, 0);
-        return failures(part, workload, Map.of(Side.STOCK, counting.apply(stock), RAFTNS, counting.apply(raftns)));
+        return failures(part, workload, Map.of(Side.STOCK, counting(kind, stock), RAFTNS, counting(kind, raftns)));
     }
 
     private static List<String> failures(Part part, Workload workload, Map<Side, Outcome> outcomes) {
-        return Judgement.failures(part, new Cell(workload, Client.V5_5_1), outcomes).stream()
+        return Judgement.failures(part, Map.of(new Cell(workload, Client.V5_5_1), outcomes)).stream()
                 .map(failure -> failure.figure().map(Figure::toString).orElse("no traffic"))
                 .toList();
     }
@@ -264,18 +387,20 @@ final class JudgementTest {
     }
 
     private static Outcome repeating(int acknowledged, int repeated) {
-        return new Outcome(true, new Counts(acknowledged, Map.of(Counts.Kind.REPEATED, repeated)), 0, 0, 0, 0);
+        return new Outcome(true, new Counts(acknowledged, Map.of(Counts.Kind.REPEATED, repeated)), 0, 0, 1, 0, 0, 0);
     }
 
-    private static List<Map<Cell, Map<Side, Outcome>>> delaying(String runs) {
-        Function<String, Outcome> delayed =
-                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, Long.parseLong(seconds) * 1_000, 0);
-        return Stream.of(runs.split(" "))
-                .map(run -> run.split(":"))
-                .map(run -> Map.of(
-                        new Cell(Workload.CLUSTERING, Client.V5_5_1),
-                        Map.of(Side.STOCK, delayed.apply(run[0]), RAFTNS, delayed.apply(run[1]))))
-                .toList();
+    private static Outcome counting(Counts.Kind kind, int count) {
+        return new Outcome(true, new Counts(200, Map.of(kind, count)), 0, 0, 1, 0, 0, 0);
+    }
+
+    private static Outcome storing(int movedKeys, int copies) {
+        return new Outcome(true, new Counts(200, Map.of()), 0, movedKeys, copies, 0, 0, 0);
+    }
+
+    /** The delay is at the affected broker. */
+    private static Outcome delayed(int seconds) {
+        return new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, seconds * 1_000L, 0);
     }
 
     private static Traffic failing(int count, long second) {

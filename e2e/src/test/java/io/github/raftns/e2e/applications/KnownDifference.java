@@ -6,13 +6,13 @@ import static io.github.raftns.e2e.applications.Figure.HEALTHY_BROKER_DELAY;
 import static io.github.raftns.e2e.applications.Figure.LAST_FAILED_SEND;
 import static io.github.raftns.e2e.applications.Figure.LATE;
 import static io.github.raftns.e2e.applications.Figure.LOST;
+import static io.github.raftns.e2e.applications.Figure.MOVED_KEYS;
 import static io.github.raftns.e2e.applications.Figure.REORDERED;
 import static io.github.raftns.e2e.applications.Figure.REPEATED;
 import static io.github.raftns.e2e.applications.Figure.SLOW;
 
 import java.util.EnumSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -23,25 +23,22 @@ import java.util.function.Predicate;
 enum KnownDifference {
     // In these rows raftns is worse. docs/performance.md says so.
 
-    /** A fence moves the keys of a topic that is not marked as ordered. */
-    KEYS_OF_AN_UNMARKED_TOPIC(at -> at.event().isPause() && at.workload() == Workload.KEYED, Map.of(REORDERED, 12)),
+    /** A fence moves the hung broker's two keys if an operator has named their topic as unordered. */
+    KEYS_OF_AN_UNORDERED_TOPIC(
+            at -> at.event().isPause()
+                    && at.workload() == Workload.KEYED_UNORDERED
+                    && at.side().server() == Side.Server.RAFTNS,
+            Map.of(MOVED_KEYS, 2, REORDERED, 12)),
 
-    /** A killed broker stays routed until a probe is refused. A client that polls just then keeps it until its next poll.
-     * A proxy does that at the first send after a while. */
+    /**
+     * A killed broker stays routed until a probe is refused. A client that polls just then keeps it until its next poll.
+     * A proxy does that at the first send after a while.
+     */
     POLL_JUST_AFTER_A_KILL(
             at -> at.event() == Event.KILL
                     && at.workload().sendsByKey()
-                    && !at.hasAgent()
                     && (at.cell().client() == Client.GRPC || Timeline.pollsJustAfterTheEvent()),
             Map.of(FAILED, 15, LAST_FAILED_SEND, 30)),
-
-    /**
-     * A default client closes its connection after a timeout, and sends nothing to a read-only broker until its next
-     * heartbeat. The resumed broker cannot check its transactions before that.
-     */
-    TRANSACTION_AFTER_A_PAUSE(
-            at -> at.hasDefaultsInAPause() && at.workload() == Workload.TRANSACTIONAL && !at.hasAgent(),
-            Map.of(AFFECTED_BROKER_DELAY, 30, LATE, 5)),
 
     // In these rows chance decides which side is worse.
 
@@ -68,8 +65,7 @@ enum KnownDifference {
     PHASES_OF_A_SHARED_FAULT(at -> at.underStock() > 0, Map.of(LOST, 2, REORDERED, 2)),
 
     /** The sends that reach a hung broker before the agent avoids it are slow behind a proxy, which repeats them. */
-    FAST_SENDS(
-            at -> Judgement.boundsFailedSends(at.event(), at.cell(), at.side().agent()), Map.of(SLOW, 5, REPEATED, 5)),
+    FAST_SENDS(Case::hasFastSends, Map.of(SLOW, 5, REPEATED, 5)),
 
     /** Stock finds an expired broker up to 5 s later. Until then, each send to it fails only after its timeout. */
     SCAN_FOR_EXPIRED_BROKERS(
@@ -94,35 +90,33 @@ enum KnownDifference {
      * One that is listed twice also leaves queues of the healthy broker unread.
      */
     CONSUMER_LISTED_WRONGLY(
-            at -> at.hasDefaultsInAPause() && at.cell().client() != Client.GRPC && !at.isBroadcasting(),
+            at -> at.closesConnectionsInAPause() && at.cell().client() != Client.GRPC && !at.isBroadcasting(),
             Map.of(AFFECTED_BROKER_DELAY, 140, HEALTHY_BROKER_DELAY, 140, LATE, 25, REPEATED, 12)),
 
     /** A broadcasting consumer needs no list, but a broker that has dropped it refuses its pulls until its heartbeat. */
     BROADCASTING_CONSUMER_DROPPED(
-            at -> at.hasDefaultsInAPause() && at.isBroadcasting(), Map.of(AFFECTED_BROKER_DELAY, 30, LATE, 12)),
+            at -> at.closesConnectionsInAPause() && at.isBroadcasting(), Map.of(AFFECTED_BROKER_DELAY, 30, LATE, 12)),
 
     /**
      * A default client closes its connection to a paused broker whenever a request times out. A send that waits on it is
      * then repeated at the other broker, and is slow. A send that has opened the connection itself fails after 3 s, and
-     * the next may do the same. The client's random first queue decides which of the two goes on, until its first poll
-     * shows the fence. That poll comes at most 21 s into the pause, so after at most seven such sends.
+     * the next may do the same. The client's random first queue decides which of the two goes on. A pause has time
+     * for nine such sends.
      */
     SEND_ENDED_BY_A_CLOSE(
-            at -> at.hasDefaultsInAPause()
+            at -> at.closesConnectionsInAPause()
                     && at.cell().client() != Client.GRPC
-                    && (at.workload() == Workload.FREE || at.workload() == Workload.TRANSACTIONAL)
+                    && at.workload().hasProducer()
+                    && !at.workload().sendsByKey()
                     && !at.hasAgent(),
-            Map.of(FAILED, 7, SLOW, 7, LAST_FAILED_SEND, 21)),
+            Map.of(FAILED, 9, SLOW, 9, REPEATED, 9, LAST_FAILED_SEND, 25)),
 
     /**
      * A broker may pause after it has popped a message and before it has answered. A default proxy closes that
      * connection, so the message stays invisible for a minute. Only the fast sends come just as the broker pauses.
      */
     POPPED_AS_THE_BROKER_PAUSES(
-            at -> at.hasDefaultsInAPause()
-                    && at.cell().client() == Client.GRPC
-                    && Judgement.boundsFailedSends(
-                            at.event(), at.cell(), at.side().agent()),
+            at -> at.closesConnectionsInAPause() && at.cell().client() == Client.GRPC && at.hasFastSends(),
             Map.of(AFFECTED_BROKER_DELAY, 40)),
 
     /**
@@ -140,8 +134,8 @@ enum KnownDifference {
                     && at.cell().client() != Client.GRPC,
             Map.of(HEALTHY_BROKER_DELAY, 25, AFFECTED_BROKER_DELAY, 25, LATE, 12));
 
-    /** These rows allow almost any value that a run can see, so {@link Judgement#lastingFailures} ignores them. */
-    static final EnumSet<KnownDifference> FOR_SINGLE_RUNS = EnumSet.of(
+    /** These rows allow almost any value that a run can see, so {@link Trials} counts how often they are needed. */
+    static final EnumSet<KnownDifference> RACES = EnumSet.of(
             CONSUMER_LISTED_WRONGLY,
             BROADCASTING_CONSUMER_DROPPED,
             SEND_ENDED_BY_A_CLOSE,
@@ -167,8 +161,12 @@ enum KnownDifference {
             return workload() == Workload.BROADCASTING || workload() == Workload.TRANSACTIONAL;
         }
 
-        boolean hasDefaultsInAPause() {
-            return part.hasDefaults() && event().isPause();
+        boolean closesConnectionsInAPause() {
+            return part.hasDefaults() && event().isPause() && cell.client().closesAfterTimeout();
+        }
+
+        boolean hasFastSends() {
+            return Judgement.boundsFailedSends(event(), cell, side.agent());
         }
     }
 
@@ -180,13 +178,12 @@ enum KnownDifference {
         this.sizes = sizes;
     }
 
-    /** Returns the highest value that passes by these rows. */
-    static long limit(Figure figure, Case compared, Set<KnownDifference> rows) {
-        return compared.underStock()
-                + rows.stream()
-                        .filter(known -> known.applies.test(compared))
-                        .mapToInt(known -> known.sizes.getOrDefault(figure, 0))
-                        .max()
-                        .orElse(0);
+    boolean appliesTo(Case compared) {
+        return applies.test(compared);
+    }
+
+    /** Returns by how much this row lets that figure exceed stock's. */
+    int size(Figure figure, Case compared) {
+        return appliesTo(compared) ? sizes.getOrDefault(figure, 0) : 0;
     }
 }

@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 /**
  * Holds the figures of one cell on one side.
  *
- * @param hadTraffic whether it read before the event, unless its topic was idle, read what was sent after the event, and
+ * @param hadTraffic whether it read before the event, unless it had nothing to read, read what was sent after the event, and
  *     read from both brokers
  * @param skipped those lost messages after which a later one of their key was read
+ * @param movedKeys the keys whose messages were stored on both brokers
+ * @param copies the most copies that were stored for one send
  * @param healthyDelayMillis the longest wait of a message on the healthy broker
  * @param affectedDelayMillis the same for the affected broker, without the time in which that did not run
  * @param recoveryMillis from the start of the event to the start of the last failed send
@@ -25,6 +27,8 @@ record Outcome(
         boolean hadTraffic,
         Counts counts,
         int skipped,
+        int movedKeys,
+        int copies,
         long healthyDelayMillis,
         long affectedDelayMillis,
         long recoveryMillis) {
@@ -54,6 +58,8 @@ record Outcome(
                 (int) counted.lost().stream()
                         .flatMap(send -> traffic.firstReadOrNewer(send).stream())
                         .count(),
+                workload.sendsByKey() ? traffic.movedKeys().size() : 0,
+                (event.killsTheBroker() ? withoutSendsAtTheKill(counted, timeline) : counted).mostCopiesOfOneSend(),
                 longest.get(true),
                 longest.get(false),
                 counted.failed().stream()
@@ -61,12 +67,22 @@ record Outcome(
                         .reduce(0, Math::max));
     }
 
+    /** Chance decides whether a broker has stored such a message before it died, and so whether a retry is a copy. */
+    private static Traffic withoutSendsAtTheKill(Traffic traffic, Timeline timeline) {
+        Set<String> ids = traffic.sends().stream()
+                .filter(send -> send.startMillis() < timeline.eventMillis() + Timeline.EVENT_DELAY_MAX_MILLIS
+                        && send.endMillis() >= timeline.eventMillis())
+                .map(Send::id)
+                .collect(Collectors.toSet());
+        return traffic.where(send -> !ids.contains(send.id()));
+    }
+
     private static boolean hadTraffic(Traffic traffic, Workload workload, Timeline timeline) {
         Set<String> read = traffic.firstReads().keySet();
         boolean before = traffic.receipts().stream().anyMatch(receipt -> receipt.millis() < timeline.eventMillis());
         boolean after = traffic.sends().stream()
                 .anyMatch(send -> send.startMillis() > timeline.eventEndMillis() && read.contains(send.id()));
-        return (before || workload.isNewGroup())
+        return (before || workload.isNewGroup() || workload.startsInTheEvent())
                 && after
                 && traffic.receipts().stream().map(Receipt::broker).distinct().count() == 2;
     }

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * @param agent what the sides with an agent run
  * @param hasSlave whether the affected master has a plain slave
  * @param hasDefaults whether clients and proxies run with their default settings
+ * @param repeated the cells of which it plays {@link Trials}, in place of one of every cell
  */
-record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, boolean hasDefaults) {
+record Part(
+        Event event, Releases releases, Side.Agent agent, boolean hasSlave, boolean hasDefaults, List<Cell> repeated) {
     /** Divides the clients into two sets, because all together would overload two cores. */
     enum Releases {
         /** Clients of 4.7.1 and 4.9.7, and brokers of 4.9.7. */
@@ -30,19 +32,27 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, 
     private static final Pattern CHOSEN_CELLS = Pattern.compile(System.getProperty("raftns.applications.cells", ""));
 
     static Part of(Event event, Releases releases) {
-        return new Part(event, releases, Side.Agent.CURRENT, false, false);
+        return new Part(event, releases, Side.Agent.CURRENT, false, false, List.of());
     }
 
     Part withAgent(Side.Agent other) {
-        return new Part(event, releases, other, hasSlave, hasDefaults);
+        return new Part(event, releases, other, hasSlave, hasDefaults, repeated);
     }
 
     Part withSlave() {
-        return new Part(event, releases, agent, true, hasDefaults);
+        return new Part(event, releases, agent, true, hasDefaults, repeated);
     }
 
     Part withDefaults() {
-        return new Part(event, releases, agent, hasSlave, true);
+        return new Part(event, releases, agent, hasSlave, true, repeated);
+    }
+
+    Part repeating(List<Cell> cells) {
+        return new Part(event, releases, agent, hasSlave, hasDefaults, cells);
+    }
+
+    static boolean hasChosenCells() {
+        return !CHOSEN_CELLS.pattern().isEmpty();
     }
 
     /** One part runs with {@code orderMessageEnable} on both NameServers, so that both values are compared. */
@@ -53,7 +63,11 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, 
     String label() {
         String variant = (hasSlave ? "-slave" : "")
                 + (hasDefaults ? "-defaults" : "")
-                + (agent == Side.Agent.CURRENT ? "" : "-former-agent");
+                + (agent == Side.Agent.CURRENT ? "" : "-former-agent")
+                + (repeated.isEmpty()
+                        ? ""
+                        : "-trials-" + repeated.getFirst().workload() + "-"
+                                + repeated.getFirst().client());
         return ("applications-" + event + "-" + releases + variant)
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '-');
@@ -69,14 +83,31 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, 
                 .toList();
     }
 
-    /** A static topic gains a broker only by a remapping of its queues, so it is left out of that event. */
+    /** In a pause, the copies of a send without a key are compared with those of a burst. So no choice leaves that out. */
     List<Cell> cells() {
+        List<Cell> played = repeated.isEmpty()
+                ? chosenCells()
+                : repeated.stream()
+                        .flatMap(cell -> cell.times(Trials.COUNT).stream())
+                        .toList();
+        Stream<Cell> bursts = played.stream()
+                .filter(cell -> event.isPause()
+                        && cell.workload().hasProducer()
+                        && !cell.workload().sendsByKey())
+                .map(cell -> new Cell(Workload.BURST, cell.client()));
+        return Stream.concat(played.stream(), bursts).distinct().toList();
+    }
+
+    private List<Cell> chosenCells() {
         List<Client> clients =
                 releases == Releases.V4 ? List.of(Client.V4_7_1, Client.V4_9_7) : List.of(Client.V5_5_1, Client.GRPC);
         return Stream.of(Workload.values())
-                .filter(workload -> workload != Workload.STATIC_TOPIC || event != Event.GAIN)
+                .filter(workload -> workload.runsIn(event))
                 .flatMap(workload ->
                         clients.stream().filter(workload::runsWith).map(client -> new Cell(workload, client)))
+                .flatMap(cell -> event == Event.RESTART
+                        ? cell.times(Timeline.RESTART_POLLS_MILLIS.size()).stream()
+                        : Stream.of(cell))
                 .filter(cell -> CHOSEN_CELLS.matcher(cell.toString()).find())
                 .toList();
     }
@@ -106,6 +137,7 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, 
     /** Returns the message type of a topic. That of a cell with a producer has the name of the cell's group. */
     String typeOf(String topic) {
         return switch (groups().getOrDefault(topic, Workload.FREE)) {
+            case MESSAGE_GROUPS -> "MIXED";
             case FIFO -> "FIFO";
             case LITE_TOPICS -> "LITE";
             default -> "NORMAL";
@@ -113,7 +145,18 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, 
     }
 
     List<String> topics() {
-        return Stream.concat(Stream.of(Feed.BUSY_TOPIC, Feed.IDLE_TOPIC), groupsOf(Workload::hasProducer).stream())
+        return Stream.of(RouteLog.TOPICS, Feed.TOPICS, groupsOf(Workload::hasProducer))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** The consumers of the feed meet a fence in their routes, except in the parts with default clients. */
+    List<String> unorderedTopics() {
+        return Stream.of(
+                        List.of(RouteLog.UNORDERED_TOPIC),
+                        hasDefaults ? List.<String>of() : Feed.TOPICS,
+                        groupsOf(Workload::hasTopicNamedAsUnordered))
+                .flatMap(List::stream)
                 .toList();
     }
 }

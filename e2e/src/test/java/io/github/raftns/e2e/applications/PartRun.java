@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -48,16 +47,16 @@ final class PartRun {
         timeline = Timeline.beginningAt(System.currentTimeMillis(), part.event());
     }
 
-    /** Writes the table of the cells to that file, asserts that nothing has failed, and returns the figures. */
-    Map<Cell, Map<Side, Outcome>> play(Path table) throws IOException, InterruptedException {
+    /** Writes the table of the cells to that file, and returns what has failed. */
+    List<String> play(Path table) throws IOException, InterruptedException {
         applications.schedule(timeline);
         feed(timeline.eventMillis() - Timeline.LEAD_MILLIS, timeline.eventMillis(), true);
-        assertThat(applications.startFailures(timeline))
+        assertThat(applications.startFailures(timeline, timeline.eventMillis()))
                 .as("clients that are out of phase; is the machine busy?")
                 .isEmpty();
         assertThat(System.currentTimeMillis() - timeline.eventMillis())
                 .as("by how many milliseconds the event is late")
-                .isLessThan(STEP_MILLIS);
+                .isLessThan(Timeline.EVENT_DELAY_MAX_MILLIS);
         deployment.beginEvent();
         feed(timeline.eventMillis(), timeline.eventEndMillis(), part.event() == Event.DRAIN);
         deployment.endEvent();
@@ -72,18 +71,25 @@ final class PartRun {
                                 || System.currentTimeMillis() > timeline.stopMillis() + LAST_READS_MAX_MILLIS);
 
         List<String> failures = new ArrayList<>(routes.failures(part.event()));
-
-        results.failures().forEach(failure -> failures.add(failure.toString()));
+        failures.addAll(applications.startFailures(timeline, timeline.stopMillis()));
+        Judgement.failures(part, results.outcomes()).forEach(failure -> failures.add(failure.toString()));
+        List<Trials.Hits> hits = Trials.hits(part, results.outcomes());
+        hits.stream().filter(Trials.Hits::fails).forEach(each -> failures.add(each.toString()));
+        if (part.event() == Event.RESTART) {
+            failures.addAll(Judgement.missedPhases(results.outcomes()));
+        }
         if (results.sendMillis(0.95) > SEND_MAX_MILLIS) {
             failures.add("sends to the healthy broker were slow, so the machine was too busy for a comparison");
         }
         Path records = lab.directory("records");
         List<String> remarks = remarks(records, results);
+        hits.stream()
+                .filter(each -> each.underRaftns() + each.underStock() > 0)
+                .forEach(each -> remarks.add(each + "."));
         failures.forEach(failure -> remarks.add("FAILED: " + failure));
         results.writeRecords(records);
         results.writeTable(table, remarks);
-        assertThat(failures).as("the failures in %s", table).isEmpty();
-        return results.outcomes();
+        return failures;
     }
 
     private void feed(long fromMillis, long untilMillis, boolean affectedRuns) throws IOException {

@@ -44,12 +44,6 @@ final class Results {
         return outcomes;
     }
 
-    List<Judgement.Failure> failures() {
-        return outcomes.entrySet().stream()
-                .flatMap(cell -> Judgement.failures(part, cell.getKey(), cell.getValue()).stream())
-                .toList();
-    }
-
     /** Returns whether a message is missing that may still come. A popped one can come after newer ones. */
     boolean awaitsMessages() {
         return outcomes.entrySet().stream()
@@ -87,9 +81,8 @@ final class Results {
         for (Map.Entry<String, Traffic> group : trafficByGroup.entrySet()) {
             Stream<Map.Entry<Long, String>> sends =
                     group.getValue().sends().stream().map(send -> Map.entry(send.startMillis(), describe(send)));
-            Stream<Map.Entry<Long, String>> reads = group.getValue().receipts().stream()
-                    .map(receipt ->
-                            Map.entry(receipt.millis(), String.join("\t", "read", receipt.id(), receipt.broker())));
+            Stream<Map.Entry<Long, String>> reads =
+                    group.getValue().receipts().stream().map(receipt -> Map.entry(receipt.millis(), describe(receipt)));
             Files.write(
                     directory.resolve(group.getKey() + ".tsv"),
                     Stream.concat(sends, reads)
@@ -109,10 +102,17 @@ final class Results {
                 send.failure());
     }
 
+    private String describe(Receipt receipt) {
+        String attempt = receipt.attempt()
+                .map(made -> timeline.sinceEvent(made.bornMillis()) + "\t" + made.messageId())
+                .orElse("");
+        return String.join("\t", "read", receipt.id(), receipt.broker(), attempt);
+    }
+
     private static String row(Object cell, Object side, Object acknowledged, Function<Figure, String> text) {
         return Stream.of(Figure.values())
                 .map(figure -> ("%" + figure.toString().length() + "s").formatted(text.apply(figure)))
                 .collect(Collectors.joining(
-                        " | ", "| %-20s | %-18s | %12s | ".formatted(cell, side, acknowledged), " |"));
+                        " | ", "| %-23s | %-19s | %12s | ".formatted(cell, side, acknowledged), " |"));
     }
 }

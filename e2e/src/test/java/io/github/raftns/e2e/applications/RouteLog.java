@@ -3,65 +3,75 @@ package io.github.raftns.e2e.applications;
 import io.github.raftns.lab.comparison.BrokerPair;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** Records how both servers show the brokers, which proves that the event has happened and that no other has. */
+/**
+ * Records how both servers show the brokers, for a topic with default settings and for one that is named as unordered.
+ * That proves that the event has happened and that no other has.
+ */
 final class RouteLog {
-    private record Change(Side.Server server, String broker, Listing listing, long millis) {}
+    static final String UNORDERED_TOPIC = "unordered";
+    static final List<String> TOPICS = List.of("plain", UNORDERED_TOPIC);
 
+    private record Entry(Side.Server server, String topic, String broker) {
+        List<Listing> expected(Event event) {
+            return broker.equals(BrokerPair.HEALTHY)
+                    ? List.of(Listing.WRITABLE)
+                    : event.listings(server == Side.Server.RAFTNS && topic.equals(UNORDERED_TOPIC));
+        }
+
+        @Override
+        public String toString() {
+            return "%s shows %s for the %s topic".formatted(server, broker, topic);
+        }
+    }
+
+    private record Change(Entry entry, Listing listing, long millis) {}
+
+    private final Map<Entry, Listing> latest = new LinkedHashMap<>();
     private final List<Change> changes = new ArrayList<>();
 
     void look(Deployment deployment) throws IOException {
         for (Side.Server server : Side.Server.values()) {
-            String route = deployment.route(server, Feed.BUSY_TOPIC);
-            for (String broker : List.of(BrokerPair.HEALTHY, BrokerPair.AFFECTED)) {
-                Listing listing = Listing.of(broker, route);
-                if (!shows(server, broker, listing)) {
-                    changes.add(new Change(server, broker, listing, System.currentTimeMillis()));
+            for (String topic : TOPICS) {
+                String route = deployment.route(server, topic);
+                for (String broker : List.of(BrokerPair.HEALTHY, BrokerPair.AFFECTED)) {
+                    Entry entry = new Entry(server, topic, broker);
+                    Listing listing = Listing.of(broker, route);
+                    if (latest.put(entry, listing) != listing) {
+                        changes.add(new Change(entry, listing, System.currentTimeMillis()));
+                    }
                 }
             }
         }
     }
 
     boolean anyServerListsAffected() {
-        return Stream.of(Side.Server.values()).anyMatch(server -> !shows(server, BrokerPair.AFFECTED, Listing.ABSENT));
+        return latest.keySet().stream()
+                .anyMatch(entry -> entry.broker().equals(BrokerPair.AFFECTED) && latest.get(entry) != Listing.ABSENT);
     }
 
     List<String> failures(Event event) {
-        List<String> failures = new ArrayList<>();
-        for (Side.Server server : Side.Server.values()) {
-            Map.of(BrokerPair.HEALTHY, List.of(Listing.WRITABLE), BrokerPair.AFFECTED, event.listings(server))
-                    .forEach((broker, expected) -> {
-                        List<Listing> shown = listings(server, broker);
-                        if (!shown.equals(expected)) {
-                            failures.add("%s showed %s as %s instead of %s".formatted(server, broker, shown, expected));
-                        }
-                    });
-        }
-        return failures;
-    }
-
-    List<String> describe(Timeline timeline) {
-        return changes.stream()
-                .map(change -> "At %s s, %s shows %s as %s."
-                        .formatted(
-                                timeline.sinceEvent(change.millis()),
-                                change.server(),
-                                change.broker(),
-                                change.listing()))
+        return latest.keySet().stream()
+                .filter(entry -> !listings(entry).equals(entry.expected(event)))
+                .map(entry -> "%s as %s instead of %s".formatted(entry, listings(entry), entry.expected(event)))
                 .toList();
     }
 
-    private boolean shows(Side.Server server, String broker, Listing listing) {
-        List<Listing> shown = listings(server, broker);
-        return !shown.isEmpty() && shown.get(shown.size() - 1) == listing;
+    /** Leaves out how the routes began. */
+    List<String> describe(Timeline timeline) {
+        return changes.stream()
+                .skip(latest.size())
+                .map(change -> "At %s s, %s as %s."
+                        .formatted(timeline.sinceEvent(change.millis()), change.entry(), change.listing()))
+                .toList();
     }
 
-    private List<Listing> listings(Side.Server server, String broker) {
+    private List<Listing> listings(Entry entry) {
         return changes.stream()
-                .filter(change -> change.server() == server && change.broker().equals(broker))
+                .filter(change -> change.entry().equals(entry))
                 .map(Change::listing)
                 .toList();
     }

@@ -21,16 +21,18 @@ record Side(Server server, Agent agent) {
     enum Agent {
         NONE,
         CURRENT,
-        V0_4_0;
+        /** That of the last release, which must work with this build's node. */
+        FORMER;
 
         ApplicationSpec addTo(ApplicationSpec spec) throws InterruptedException {
             return switch (this) {
                 case NONE -> spec;
                 case CURRENT ->
-                    FORMER.isPresent()
-                            ? spec.withFlags("-javaagent:" + FORMER.get().agentJar())
+                    Side.FORMER.isPresent()
+                            ? spec.withFlags("-javaagent:" + Side.FORMER.get().agentJar())
                             : spec.withAgent();
-                case V0_4_0 -> spec.withFlags("-javaagent:" + FormerRelease.V0_4_0.agentJar());
+                case FORMER ->
+                    spec.withFlags("-javaagent:" + FormerRelease.latest().agentJar());
             };
         }
     }
@@ -41,7 +43,7 @@ record Side(Server server, Agent agent) {
                 + switch (agent) {
                     case NONE -> "";
                     case CURRENT -> "-agent";
-                    case V0_4_0 -> "-agent-0_4_0";
+                    case FORMER -> "-former-agent";
                 };
     }
 }

@@ -8,6 +8,19 @@ record Timeline(long eventMillis, long eventEndMillis) {
     /** The clients start and settle in this time before the event. */
     static final long LEAD_MILLIS = 52_000;
 
+    static final long EVENT_DELAY_MAX_MILLIS = 1_000;
+
+    /**
+     * Holds when the cells of a restart poll, by their numbers. The first poll comes while the broker is surely absent.
+     * The others come before it dies and after it is back, with seconds to spare, so all sides of a cell see the same.
+     */
+    static final List<Long> RESTART_POLLS_MILLIS = List.of(4_000L, 24_000L, 26_000L);
+
+    /** With its default of 20 s, a proxy could not be sure to miss the broker's absence. */
+    static final int RESTART_PROXY_REFRESH_SECONDS = 40;
+
+    private static final long RESTART_SETTLING_MILLIS = 12_000;
+    private static final long LATE_START_MILLIS = 13_000;
     private static final long POLL_PERIOD_MILLIS = 30_000;
     private static final long FIRST_POLL_MILLIS = Long.getLong("raftns.applications.pollMillis", 12_000);
     private static final long POLL_SPREAD_MILLIS = 9_000;
@@ -25,14 +38,28 @@ record Timeline(long eventMillis, long eventEndMillis) {
      * Returns when a cell starts on all sides. Its clients then poll their routes 12 to 21 s into the event, so none
      * misses a fence. Starts take much processor time, so the cells start one after another, in three batches.
      */
-    long startOf(Cell cell, List<Cell> all) {
-        List<Cell> batch = all.stream()
+    long startOf(Cell cell, Part part) {
+        if (part.event() == Event.RESTART) {
+            return startBeforeRestart(cell);
+        }
+        List<Cell> batch = part.cells().stream()
                 .filter(other -> ageAtPoll(other) == ageAtPoll(cell))
                 .toList();
         return eventMillis
                 + FIRST_POLL_MILLIS
                 + POLL_SPREAD_MILLIS * batch.indexOf(cell) / batch.size()
                 - ageAtPoll(cell);
+    }
+
+    private long startBeforeRestart(Cell cell) {
+        long period = cell.client() == Client.GRPC ? RESTART_PROXY_REFRESH_SECONDS * 1_000L : POLL_PERIOD_MILLIS;
+        long start = eventMillis + RESTART_POLLS_MILLIS.get(cell.number() - 1) - period;
+        return start > eventMillis - RESTART_SETTLING_MILLIS ? start - period : start;
+    }
+
+    /** Returns when a producer starts during a pause. The nodes have fenced the broker by then. */
+    long lateStartMillis() {
+        return eventMillis + LATE_START_MILLIS;
     }
 
     /**
@@ -44,7 +71,8 @@ record Timeline(long eventMillis, long eventEndMillis) {
             return GRPC_FIRST_POLL_MILLIS + POLL_PERIOD_MILLIS;
         }
         return switch (cell.workload()) {
-            case CLUSTERING, ORDERLY, KEYED_MARKED, TRANSACTIONAL, NEW_LITE_PULL -> 2 * POLL_PERIOD_MILLIS;
+            case CLUSTERING, ORDERLY, KEYED_MARKED, KEYED_STARTING, FREE_STARTING, TRANSACTIONAL, NEW_LITE_PULL ->
+                2 * POLL_PERIOD_MILLIS;
             default -> POLL_PERIOD_MILLIS;
         };
     }

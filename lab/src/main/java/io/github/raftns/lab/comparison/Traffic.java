@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
@@ -95,6 +97,37 @@ public record Traffic(List<Send> sends, List<Receipt> receipts) {
         return ofAcknowledged(receipt -> Position.of(receipt.id())
                 .filter(at -> newest.merge(at.key(), at.number(), Math::max) > at.number())
                 .isPresent());
+    }
+
+    /** Returns the keys whose messages were read from more than one broker. */
+    public Set<String> movedKeys() {
+        Map<String, String> firstBrokers = new HashMap<>();
+        Set<String> moved = new TreeSet<>();
+        for (Receipt receipt : receipts) {
+            Position.of(receipt.id())
+                    .map(Position::key)
+                    .filter(key -> !firstBrokers
+                            .computeIfAbsent(key, _ -> receipt.broker())
+                            .equals(receipt.broker()))
+                    .ifPresent(moved::add);
+        }
+        return moved;
+    }
+
+    /**
+     * Returns the most copies that the brokers have stored for one send, whether it has failed or not. Only a client's own
+     * retries make such copies. A redelivery is none, and an application that repeats a message makes another send.
+     */
+    public int mostCopiesOfOneSend() {
+        Set<String> ids = sends.stream().map(Send::id).collect(Collectors.toSet());
+        Map<String, Set<String>> copies = new HashMap<>();
+        for (Receipt receipt : receipts) {
+            receipt.attempt()
+                    .filter(_ -> ids.contains(receipt.id()))
+                    .ifPresent(attempt -> copies.computeIfAbsent(attempt.messageId(), _ -> new HashSet<>())
+                            .add(receipt.broker() + " " + attempt.bornMillis()));
+        }
+        return copies.values().stream().mapToInt(Set::size).max().orElse(0);
     }
 
     /** The condition sees all receipts, in their order. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -95,8 +96,8 @@ public final class StockApplication {
             case "READY" -> ready = true;
             case "SENT" -> sends.add(send(words, words[5], ""));
             case "FAILED" -> sends.add(send(words, "", words[5]));
-            case "RECEIVED" -> receipts.add(receipt(words));
-            case "UNACKNOWLEDGED" -> unacknowledged.add(receipt(words));
+            case "RECEIVED" -> receipts.add(receipt(words, attempt(words)));
+            case "UNACKNOWLEDGED" -> unacknowledged.add(receipt(words, Optional.empty()));
             case "NAMESERVERS" ->
                 nameServers = Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
             case "SLICE" ->
@@ -114,8 +115,16 @@ public final class StockApplication {
         }
     }
 
-    private static Receipt receipt(String[] words) {
-        return new Receipt(words[1], words[2], words[3], Long.parseLong(words[4]));
+    private static Receipt receipt(String[] words, Optional<Receipt.Attempt> attempt) {
+        return new Receipt(words[1], words[2], words[3], Long.parseLong(words[4]), attempt);
+    }
+
+    private static Optional<Receipt.Attempt> attempt(String[] words) {
+        return Stream.of(words)
+                .skip(5)
+                .map(rest -> rest.split(" "))
+                .map(rest -> new Receipt.Attempt(rest[0], Long.parseLong(rest[1])))
+                .findFirst();
     }
 
     private static Send send(String[] words, String broker, String failure) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,39 @@ final class TrafficTest {
         assertThat(reading("b:2@3 a:2@4").firstReadOrNewer(SENDS.get(0)).map(Receipt::millis))
                 .contains(4_000L);
         assertThat(reading("b:2@3").firstReadOrNewer(SENDS.get(0))).isEmpty();
+    }
+
+    @Test
+    void aKeyHasMovedIfItsMessagesComeFromTwoBrokers() {
+        List<Receipt> reads = List.of(
+                copy("a:1", "broker-a", "first", 0),
+                copy("b:1", "broker-b", "second", 0),
+                copy("a:2", "broker-a", "third", 0),
+                copy("b:2", "broker-a", "fourth", 0));
+
+        assertThat(new Traffic(SENDS, reads).movedKeys()).containsExactly("b");
+    }
+
+    @Test
+    void onlyTheRetriesOfOneSendCountAsItsCopies() {
+        Receipt first = copy("b:2", "broker-b", "send", 2_000);
+
+        assertThat(copies(first, first)).as("a redelivery").isEqualTo(1);
+        assertThat(copies(first, copy("b:2", "broker-b", "another send", 5_000)))
+                .isEqualTo(1);
+        assertThat(copies(first, copy("b:2", "broker-b", "send", 3_000))).isEqualTo(2);
+        assertThat(copies(first, copy("b:2", "broker-a", "send", 2_000))).isEqualTo(2);
+        assertThat(copies(copy("c:1", "broker-a", "send", 0)))
+                .as("a message of no such send")
+                .isZero();
+    }
+
+    private static int copies(Receipt... reads) {
+        return new Traffic(SENDS, List.of(reads)).mostCopiesOfOneSend();
+    }
+
+    private static Receipt copy(String id, String broker, String messageId, long bornMillis) {
+        return new Receipt(id, "orders", broker, 9_000, Optional.of(new Receipt.Attempt(messageId, bornMillis)));
     }
 
     /** Each word is a message's id and a second. */
