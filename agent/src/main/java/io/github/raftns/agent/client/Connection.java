@@ -12,6 +12,9 @@ public interface Connection {
 
     boolean isOpen();
 
+    /** Returns whether its NameServer is also a broker of the client, as RocketMQ's proxy is for a remoting client. */
+    boolean carriesMessages();
+
     /** @param extFields are added after the request has been signed */
     Optional<Reply> getKv(String namespace, String key, Map<String, String> extFields);
 

@@ -7,14 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Holds the parts of a route that decide which queues a producer has: its masters, and which of them take sends. */
+/** Holds the parts of a route that decide which queues a client has: its brokers, their masters, and which take sends. */
 public final class RouteMasters {
     private static final int PERM_WRITE = 2;
 
+    private final Set<String> brokerNames = new HashSet<>();
     private final Map<String, String> addressByName = new HashMap<>();
     private final Set<String> writable = new HashSet<>();
 
     public void addBroker(String brokerName, Map<Long, String> addressesById) {
+        brokerNames.add(brokerName);
         String master = addressesById.get(RouteSummary.MASTER_ID);
         if (master != null) {
             addressByName.put(brokerName, master);
@@ -27,11 +29,17 @@ public final class RouteMasters {
         }
     }
 
-    /** Returns the names of the brokers that have a master. */
+    /** Returns the names of its brokers, also of those that have only slaves. */
     public Set<String> brokerNames() {
-        return Collections.unmodifiableSet(addressByName.keySet());
+        return Collections.unmodifiableSet(brokerNames);
     }
 
+    /** Returns a new set of the masters' addresses. */
+    public Set<String> addresses() {
+        return new HashSet<>(addressByName.values());
+    }
+
+    /** Returns the address of the broker's master. */
     public Optional<String> address(String brokerName) {
         return Optional.ofNullable(addressByName.get(brokerName));
     }

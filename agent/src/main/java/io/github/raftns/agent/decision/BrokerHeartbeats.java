@@ -56,6 +56,11 @@ final class BrokerHeartbeats {
         wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, Broker::new).groups = groups);
     }
 
+    /** Lets the next scan dial a master again, such as one that has restarted. */
+    void treatAsNew(String address) {
+        brokers.remove(address);
+    }
+
     /** Starts the heartbeats that are due. */
     void poll() {
         long inFlight = brokers.values().stream()

@@ -6,9 +6,7 @@ import io.github.raftns.agent.decision.ConsumerRules.Step;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,20 +19,21 @@ import java.util.stream.Collectors;
 final class ConsumerController implements PartController {
     private final PartContext part;
     private final Consumers consumers;
-    private final Supplier<Set<String>> subscribedTopics;
+    private final RouteController routeController;
     private final BackgroundTask heartbeatTask;
     private final BackgroundTask offsetTask;
     private final BackgroundTask popTask;
     private final long startNanos;
     private final ConsumerRules.Facts facts = new ConsumerRules.Facts();
     private Map<String, RouteSummary> routes = Collections.emptyMap();
+    private long returnedMasters;
     private volatile boolean isHeartbeatOutdated;
     private volatile boolean isActive;
 
-    ConsumerController(PartContext part, Supplier<Set<String>> subscribedTopics) {
+    ConsumerController(PartContext part, RouteController routeController) {
         this.part = part;
         this.consumers = part.client.consumers(work -> part.guard("keep a consumer's offsets", work));
-        this.subscribedTopics = subscribedTopics;
+        this.routeController = routeController;
         this.heartbeatTask = part.task("send a heartbeat");
         this.offsetTask = part.task("store a queue's first offset");
         this.popTask = part.task("ask for a pop consumer's queues");
@@ -47,8 +46,9 @@ final class ConsumerController implements PartController {
         consumers.keepOffsets((topic, hasQueues) -> part.agent.serves(topic) || !hasQueues);
         isActive = true;
         consumers.startEmptyQueuesAtZero(topic -> isActive && part.agent.serves(topic));
-        facts.servedTopics =
-                subscribedTopics.get().stream().filter(part.agent::serves).collect(Collectors.toSet());
+        facts.servedTopics = routeController.subscribedTopics().stream()
+                .filter(part.agent::serves)
+                .collect(Collectors.toSet());
         facts.hasOnlyPopConsumers = consumers.hasOnlyPopConsumers();
         facts.topicsLackingOffset = consumers.topicsLackingOffset();
         facts.topicsLackingPopBroker = consumers.topicsLackingPopBroker();
@@ -68,6 +68,12 @@ final class ConsumerController implements PartController {
             }
         }
         routes = latest;
+        // A restarted master has forgotten the consumers. Their queues are the same, so they need no rebalance.
+        if (returnedMasters != routeController.returnedMasters() && !latest.isEmpty()) {
+            facts.changedAt = facts.now;
+            facts.heartbeatsSinceNewBroker = 0;
+        }
+        returnedMasters = routeController.returnedMasters();
     }
 
     @Override

@@ -46,7 +46,7 @@ final class ManagedInstance {
             sends = Optional.of(new SendController(context));
             controllers.put(part, sends.get());
         } else if (part == Part.CONSUMERS && routes.isPresent()) {
-            controllers.put(part, new ConsumerController(context, routes.get()::subscribedTopics));
+            controllers.put(part, new ConsumerController(context, routes.get()));
         }
     }
 

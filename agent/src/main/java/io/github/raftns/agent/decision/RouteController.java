@@ -15,11 +15,13 @@ final class RouteController implements PartController {
     private final ServerSelector selector;
     private final Supplier<Set<Part>> activeParts;
     private final RouteWatch watch;
+    private final RouteFilter filter = new RouteFilter();
     private final RouteRefresher refresher;
     private final BrokerHeartbeats heartbeats;
     private final Deadline nextRoutePoll;
     private Set<String> topics = Collections.emptySet();
     private Set<String> subscribedTopics = Collections.emptySet();
+    private long returnedMasters;
     private volatile boolean isPushed;
 
     RouteController(PartContext part, ServerSelector selector, Supplier<Set<Part>> activeParts) {
@@ -29,7 +31,7 @@ final class RouteController implements PartController {
         // RocketMQ throws when a server fails or one route is malformed. That is logged, but is no fault of this part.
         routes = part.client.routes(part.log::guard);
         Executor lookups = part.log.guarding("look up a route", part.workers);
-        refresher = new RouteRefresher(part.client, routes, lookups, agent.nanoClock);
+        refresher = new RouteRefresher(part.client, routes, filter, lookups, agent.nanoClock);
         watch = new RouteWatch(this::routePushed, part.task("watch routes"), part.log, agent.nanoClock);
         heartbeats =
                 new BrokerHeartbeats(routes.heartbeatSender(), () -> part.task("send a heartbeat"), agent.nanoClock);
@@ -51,12 +53,22 @@ final class RouteController implements PartController {
         topics = all.equals(topics) ? topics : all; // each poll compares the set, which is quick for the same object
         routes.evictEmptyRoutes(topics);
         refresher.retain(topics);
+        filter.retain(topics);
         heartbeats.scan(topics);
     }
 
     @Override
     public void poll() {
-        isPushed = selector.connection().filter(this::updateRoutes).isPresent();
+        // From 4.9.1 on, a client closes the connection of a lookup that times out, and repeats the sends that wait on
+        // it.
+        isPushed = selector.connection()
+                .filter(connection -> !connection.carriesMessages())
+                .filter(this::updateRoutes)
+                .isPresent();
+        for (String address : filter.takeReturnedMasters()) {
+            heartbeats.treatAsNew(address);
+            returnedMasters++;
+        }
         heartbeats.poll();
     }
 
@@ -72,6 +84,11 @@ final class RouteController implements PartController {
 
     Set<String> subscribedTopics() {
         return subscribedTopics;
+    }
+
+    /** Counts the masters that have returned while the client's routes did not show their absence. */
+    long returnedMasters() {
+        return returnedMasters;
     }
 
     private void routePushed(String topic) {

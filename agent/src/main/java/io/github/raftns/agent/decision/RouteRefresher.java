@@ -2,7 +2,6 @@ package io.github.raftns.agent.decision;
 
 import io.github.raftns.agent.client.Client;
 import io.github.raftns.agent.client.Connection;
-import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.Routes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,14 +34,16 @@ final class RouteRefresher {
 
     private final Client instance;
     private final Routes routes;
+    private final RouteFilter filter;
     private final BackgroundTask task;
     private final LongSupplier nanoClock;
     private final Set<String> stale = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Map<String, Long> hasDefaultRouteSince = new HashMap<>();
 
-    RouteRefresher(Client instance, Routes routes, Executor workers, LongSupplier nanoClock) {
+    RouteRefresher(Client instance, Routes routes, RouteFilter filter, Executor workers, LongSupplier nanoClock) {
         this.instance = instance;
         this.routes = routes;
+        this.filter = filter;
         this.task = new BackgroundTask(workers, nanoClock);
         this.nanoClock = nanoClock;
     }
@@ -71,14 +72,6 @@ final class RouteRefresher {
         }
     }
 
-    /**
-     * A withheld route counts as looked up, since the master's return marks the topic again. Any producer counts, because
-     * all topics of an instance share one table of addresses.
-     */
-    private boolean withholds(RouteMasters cached, RouteMasters found) {
-        return routes.hasProducers() && RouteRules.losesMaster(cached, found);
-    }
-
     private boolean isBeingCreated(String topic) {
         long now = nanoClock.getAsLong();
         return routes.hasDefaultRoute(topic)
@@ -87,7 +80,8 @@ final class RouteRefresher {
 
     /**
      * The client also reports "unchanged" when it timed out on its lock and, before 4.6.0, on the server. Only the elapsed
-     * time tells those apart. After a lost connection, the next watch or poll marks all topics anyway.
+     * time tells those apart. After a lost connection, the next watch or poll marks all topics anyway. A withheld route
+     * counts as looked up, since the master's return marks the topic again.
      */
     private boolean refresh(String topic, Connection connection) {
         stale.remove(topic); // first, so that a change during the lookup marks it again
@@ -95,7 +89,9 @@ final class RouteRefresher {
         timeout.reset(SLOW_LOOKUP);
         boolean refreshed = false;
         try {
-            refreshed = routes.updateRoute(topic, this::withholds) || !timeout.hasPassed();
+            boolean changed = routes.updateRoute(
+                    topic, (cached, found) -> filter.withholds(topic, cached, found, routes.hasProducers()));
+            refreshed = changed || !timeout.hasPassed();
             return refreshed;
         } finally {
             if (!refreshed) {

@@ -35,7 +35,7 @@ final class ClientConsumers implements Consumers {
 
     ClientConsumers(ClientInstance client, Executor guard) {
         this.client = client;
-        this.routes = new ClientRoutes(client);
+        this.routes = new ClientRoutes(client, guard);
         this.members = client.members.part(ConsumerMembers.class, ConsumerMembers::new);
         this.offsets = new BroadcastOffsets(members, guard);
         this.clusteringOffsets = new ClusteringOffsets(members, client.instance, guard);

@@ -47,12 +47,12 @@ final class ClientInstance implements Client {
 
     @Override
     public NameServers nameServers(Map<String, String> extensions) {
-        return new StockNameServers(members, call(members.getMQClientAPIImpl, instance), extensions);
+        return new StockNameServers(members, call(members.getMQClientAPIImpl, instance), extensions, this::isBroker);
     }
 
     @Override
     public Routes routes(BiConsumer<String, Runnable> guard) {
-        return new ClientRoutes(this);
+        return new ClientRoutes(this, work -> guard.accept("judge a route", work));
     }
 
     @Override
@@ -74,9 +74,17 @@ final class ClientInstance implements Client {
     }
 
     /** Returns the address to which the client sends for a broker name. It is that of the latest route with the name. */
-    Optional<String> masterAddress(Field brokerAddrTable, String brokerName) {
-        Map<String, Map<Long, String>> brokers = table(brokerAddrTable);
-        return Optional.ofNullable(brokers.get(brokerName)).map(byId -> byId.get(RouteSummary.MASTER_ID));
+    Optional<String> masterAddress(String brokerName) {
+        return Optional.ofNullable(brokers().get(brokerName)).map(byId -> byId.get(RouteSummary.MASTER_ID));
+    }
+
+    private boolean isBroker(String address) {
+        return brokers().values().stream().anyMatch(byId -> byId.containsValue(address));
+    }
+
+    /** Returns the addresses of the brokers, by name and id. */
+    Map<String, Map<Long, String>> brokers() {
+        return table(members.brokerAddrTable);
     }
 
     /** Returns a new map of the producers that send the application's messages, by group. */

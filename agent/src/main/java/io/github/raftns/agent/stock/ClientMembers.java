@@ -13,6 +13,7 @@ final class ClientMembers extends Binding {
     final Method getInstance = method(type("client.impl.MQClientManager"), "getInstance");
     final Field factoryTable = field(getInstance.getReturnType(), "factoryTable");
     final Field serviceState = field(type(INSTANCE), "serviceState");
+    final Field brokerAddrTable = field(type(INSTANCE), "brokerAddrTable");
     final Method getMQClientAPIImpl = method(type(INSTANCE), "getMQClientAPIImpl");
     final Method getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,11 +31,11 @@ final class ClientRoutes implements Routes, HeartbeatSender {
     /** A summary takes many reflective calls, so it is cached until the client replaces the route. */
     private final Map<String, Map.Entry<Object, RouteSummary>> summaries = new HashMap<>();
 
-    ClientRoutes(ClientInstance client) {
+    ClientRoutes(ClientInstance client, Executor guard) {
         this.client = client;
         this.members = client.members.part(RouteMembers.class, RouteMembers::new);
         this.remoting = client.newRemotingClient();
-        this.replies = new LookupReplies(remoting);
+        this.replies = new LookupReplies(remoting, guard);
     }
 
     @Override
@@ -76,24 +77,19 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         return !client.applicationProducers(members.producerTable).isEmpty();
     }
 
-    /**
-     * The client makes the only lookup, under its lock, so the route that is judged is the one that it would take. A
-     * withheld route is replaced by the cached one before the client reads the reply.
-     */
+    /** The client makes the only lookup, under its lock, so the route that is judged is the one that it would take. */
     @Override
     public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
-        return replies.editing(
+        return replies.discarding(
                 body -> {
                     Object cached = client.table(members.topicRouteTable).get(topic);
-                    if (cached == null) {
-                        return body;
-                    }
-                    Object found = call(members.decodeRoute, null, body, members.route.type);
-                    return withholds.test(members.route.masters(cached), members.route.masters(found))
-                            ? Reflection.<byte[]>call(members.encodeRoute, cached)
-                            : body;
+                    return cached != null && withholds.test(members.route.masters(cached), mastersIn(body));
                 },
                 () -> call(members.updateTopicRouteInfo, client.instance, topic));
+    }
+
+    private RouteMasters mastersIn(byte[] reply) {
+        return members.route.masters(call(members.decodeRoute, null, reply, members.route.type));
     }
 
     /** Returns a summary for each of these topics that has a cached route, and forgets those of all other topics. */
@@ -142,7 +138,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         summariesOf(topics).values().forEach(summary -> names.addAll(summary.brokerNames()));
         Map<String, Set<String>> byMaster = new HashMap<>();
         for (String name : names) {
-            client.masterAddress(members.brokerAddrTable, name).ifPresent(master -> byMaster.put(master, groups));
+            client.masterAddress(name).ifPresent(master -> byMaster.put(master, groups));
         }
         return byMaster;
     }

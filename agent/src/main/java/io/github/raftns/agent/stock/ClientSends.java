@@ -91,16 +91,14 @@ final class ClientSends extends RemotingSends {
     }
 
     Optional<String> masterAddress(String brokerName) {
-        return client.masterAddress(sends.brokerAddrTable, brokerName);
+        return client.masterAddress(brokerName);
     }
 
     /** Turns the address of a master's VIP channel into the one that routes show. */
     @Override
     String addressInRoutes(String dialled) {
         Set<String> masters = new HashSet<>();
-        client.table(sends.brokerAddrTable)
-                .keySet()
-                .forEach(name -> masterAddress(name).ifPresent(masters::add));
+        client.brokers().keySet().forEach(name -> masterAddress(name).ifPresent(masters::add));
         int port = dialled.lastIndexOf(':') + 1;
         String regular = dialled.substring(0, port) + (Integer.parseInt(dialled.substring(port)) + VIP_PORT_OFFSET);
         return !masters.contains(dialled) && masters.contains(regular) ? regular : dialled;

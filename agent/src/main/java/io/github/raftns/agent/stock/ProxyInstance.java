@@ -74,7 +74,7 @@ public final class ProxyInstance implements Client {
     public NameServers nameServers(Map<String, String> extensions) {
         Map<String, String> withMode = new HashMap<>(extensions);
         withMode.put("raftnsProxy", mode());
-        return new StockNameServers(members, lookupClients().get(0), withMode);
+        return new StockNameServers(members, lookupClients().get(0), withMode, address -> false);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.github.raftns.agent.stock.Reflection.get;
 import io.github.raftns.agent.client.HeartbeatSender;
 import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.Routes;
+import java.lang.ref.ReferenceQueue;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -14,18 +15,22 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Updates the routes of RocketMQ's proxy, whose topics include the names of brokers and of its cluster. It writes only
- * changes, so that unused entries still expire.
+ * Updates the routes of RocketMQ's proxy, whose topics include the names of brokers and of its cluster. It leaves the
+ * times of the cache's entries as they are, so the proxy looks them up and lets them expire as without the agent.
  */
 final class ProxyRoutes implements Routes {
     static final class Members extends ProxyViews {
         final RouteDataMembers route = new RouteDataMembers(this);
         final Method topicCacheAsMap = method(topicCache.getType(), "asMap");
+        final Field cacheEntries = field(besides(topicCache.getType(), "BoundedLocalCache"), "data");
+        final Method setValue =
+                method(besides(topicCache.getType(), "Node"), "setValue", Object.class, ReferenceQueue.class);
         final Method getTopicRouteData = method(viewType, "getTopicRouteData");
         final Method buildView = method(
                 topicCache.getDeclaringClass(),
@@ -44,6 +49,11 @@ final class ProxyRoutes implements Routes {
         Members(Binding copy) {
             super(copy);
         }
+
+        /** Finds another class of the same package. */
+        private static Class<?> besides(Class<?> type, String name) {
+            return found(() -> Class.forName(type.getPackage().getName() + "." + name, false, type.getClassLoader()));
+        }
     }
 
     /** As long as the proxy's own lookups wait. */
@@ -56,6 +66,9 @@ final class ProxyRoutes implements Routes {
     private final Map<String, Object> views;
     private final Function<String, Optional<Object>> routedViews;
     private final Map<String, Object> topicConfigs;
+
+    /** Unlike a client, the proxy forgets a route when all its brokers are away. They may return one after another. */
+    private final Map<String, RouteMasters> lastMasters = new ConcurrentHashMap<>();
 
     ProxyRoutes(ProxyInstance instance, BiConsumer<String, Runnable> guard) {
         this.instance = instance;
@@ -89,6 +102,7 @@ final class ProxyRoutes implements Routes {
     @Override
     public void evictEmptyRoutes(Set<String> topics) {
         topics.forEach(this::forgetEmptyConfig);
+        lastMasters.keySet().retainAll(topics);
     }
 
     /** Removing an entry by its value does not count as a use of it. */
@@ -108,19 +122,32 @@ final class ProxyRoutes implements Routes {
     public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
         Optional<Object> present = lookUp(topic);
         Optional<Object> former = route(topic);
-        if (!present.isPresent() || present.equals(former)) {
+        former.ifPresent(route -> lastMasters.put(topic, members.route.masters(route)));
+        if (!present.isPresent()) {
             return false;
         }
-        if (former.isPresent()
-                && withholds.test(members.route.masters(former.get()), members.route.masters(present.get()))) {
+        RouteMasters last = lastMasters.get(topic);
+        RouteMasters found = members.route.masters(present.get());
+        if ((last != null && withholds.test(last, found)) || present.equals(former)) {
             return false;
         }
+        lastMasters.put(topic, found);
         // The proxy throws if an order configuration names an absent broker. A retry would delay other topics.
         guard.accept(
                 "give the proxy the route of " + topic,
-                () -> views.replace(topic, call(members.buildView, routeService, topic, present.get())));
+                () -> replaceView(topic, call(members.buildView, routeService, topic, present.get())));
         forgetEmptyConfig(topic); // at once, since a gRPC client keeps the type for 30 s
         return !route(topic).equals(former);
+    }
+
+    /** A write to the cache would restart the entry's timer, and so move the proxy's own next lookup. */
+    private void replaceView(String topic, Object view) {
+        Object entry = Reflection.<Map<?, ?>>get(members.cacheEntries, views).get(topic);
+        if (entry != null) {
+            synchronized (entry) { // as the cache does
+                call(members.setValue, entry, view, null);
+            }
+        }
     }
 
     private Optional<Object> lookUp(String topic) {

@@ -49,6 +49,11 @@ class RemotingClient {
         return Optional.of(connection).filter(Connection::isOpen);
     }
 
+    /** Returns whether the client's routes list this NameServer as a broker. */
+    boolean isAlsoBroker(String nameServer) {
+        return false;
+    }
+
     /** Returns the address that the client has dialled for this channel. */
     @SuppressWarnings("ReferenceEquality") // a channel is one connection
     Optional<String> addressOf(Object channel) {

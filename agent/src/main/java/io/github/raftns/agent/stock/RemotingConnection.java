@@ -20,7 +20,7 @@ final class RemotingConnection implements Connection {
     /**
      * After so many unanswered requests in a row the connection to a NameServer is closed, since a new one may get past
      * a lost NAT entry, or reach another server behind a load balancer. Closing sooner would fail lookups that are only
-     * slow.
+     * slow. A connection that carries messages stays open, because the client would repeat the sends that wait on it.
      */
     private static final int UNANSWERED_MAX = 2;
 
@@ -48,6 +48,11 @@ final class RemotingConnection implements Connection {
     @Override
     public boolean isOpen() {
         return call(members.isActive, channel);
+    }
+
+    @Override
+    public boolean carriesMessages() {
+        return client.isAlsoBroker(address);
     }
 
     @SuppressWarnings("ReferenceEquality") // a channel is one connection
@@ -134,7 +139,7 @@ final class RemotingConnection implements Connection {
         Optional<Reply> reply = awaitReply(request);
         if (reply.isPresent()) {
             unanswered.set(0);
-        } else if (unanswered.incrementAndGet() >= UNANSWERED_MAX) {
+        } else if (unanswered.incrementAndGet() >= UNANSWERED_MAX && !carriesMessages()) {
             call(members.close, channel);
         }
         return reply;

@@ -17,7 +17,6 @@ final class RouteMembers extends Binding {
     final Field producerTable = field(type(INSTANCE), "producerTable");
     final Field consumerTable = field(type(INSTANCE), "consumerTable");
     final Field topicRouteTable = field(type(INSTANCE), "topicRouteTable");
-    final Field brokerAddrTable = field(type(INSTANCE), "brokerAddrTable");
     final Method updateTopicRouteInfo = method(type(INSTANCE), "updateTopicRouteInfoFromNameServer", String.class);
     final Method getClientId = method(type(INSTANCE), "getClientId");
     final Method getPublishTopicList = method(type("client.impl.producer.MQProducerInner"), "getPublishTopicList");
@@ -26,9 +25,8 @@ final class RouteMembers extends Binding {
 
     final RouteDataMembers route = new RouteDataMembers(this);
     final Optional<Field> topicQueueMappingByBroker = fieldSinceRelease5(route.type, "topicQueueMappingByBroker");
-    private final Class<?> serializable = type("remoting.protocol.RemotingSerializable");
-    final Method encodeRoute = method(serializable, "encode");
-    final Method decodeRoute = method(serializable, "decode", byte[].class, Class.class);
+    final Method decodeRoute =
+            method(type("remoting.protocol.RemotingSerializable"), "decode", byte[].class, Class.class);
 
     private final Constructor<?> newHeartbeatData = constructor(protocolType("heartbeat.HeartbeatData"));
     private final Method setClientID = method(newHeartbeatData.getDeclaringClass(), "setClientID", String.class);

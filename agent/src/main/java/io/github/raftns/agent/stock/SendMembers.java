@@ -12,7 +12,6 @@ final class SendMembers extends Binding {
     private final Class<?> producer = type("client.impl.producer.DefaultMQProducerImpl");
     private final Class<?> publishInfo = type("client.impl.producer.TopicPublishInfo");
     final Field producerTable = field(type(INSTANCE), "producerTable");
-    final Field brokerAddrTable = field(type(INSTANCE), "brokerAddrTable");
     final Field topicPublishInfoTable = field(producer, "topicPublishInfoTable");
     final Method getMessageQueueList = method(publishInfo, "getMessageQueueList");
     final Method getBrokerName = method(type(QUEUE), "getBrokerName");

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Adds the choice of a NameServer to the remoting client that makes the lookups of a client instance or a proxy. */
 final class StockNameServers extends RemotingClient implements NameServers {
@@ -39,8 +40,17 @@ final class StockNameServers extends RemotingClient implements NameServers {
     private final AtomicReference<List<String>> listed = get(own.namesrvAddrList, client);
     private final AtomicReference<String> chosen = get(own.namesrvAddrChoosed, client);
 
-    StockNameServers(ClientMembers members, Object api, Map<String, String> extensions) {
+    private final Predicate<String> isBroker;
+
+    /** @param isBroker says whether the client's routes list an address */
+    StockNameServers(ClientMembers members, Object api, Map<String, String> extensions, Predicate<String> isBroker) {
         super(members, api, extensions);
+        this.isBroker = isBroker;
+    }
+
+    @Override
+    boolean isAlsoBroker(String nameServer) {
+        return isBroker.test(nameServer);
     }
 
     @Override

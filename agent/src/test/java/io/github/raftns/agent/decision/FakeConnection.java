@@ -14,6 +14,7 @@ final class FakeConnection implements Connection {
     final List<Integer> requestCodes = new ArrayList<>();
     final List<Map<String, String>> reports = new ArrayList<>();
     boolean answers = true;
+    boolean carriesMessages;
     int watchResponseCode = Reply.SUCCESS;
 
     /** A stock server has none. */
@@ -40,6 +41,11 @@ final class FakeConnection implements Connection {
     @Override
     public boolean isOpen() {
         return true;
+    }
+
+    @Override
+    public boolean carriesMessages() {
+        return carriesMessages;
     }
 
     @Override

@@ -19,6 +19,8 @@ final class FakeRoutes implements Routes, HeartbeatSender {
     final Set<String> withoutRoute = new HashSet<>();
     final Set<String> withDefaultRoute = new HashSet<>();
     final List<String> lookups = new ArrayList<>();
+    final List<String> heartbeats = new ArrayList<>();
+    Map<String, Set<String>> groupsByMaster = Map.of();
     Runnable duringLookup = () -> {};
     boolean hasProducers = true;
     RouteMasters cached = new RouteMasters();
@@ -66,7 +68,7 @@ final class FakeRoutes implements Routes, HeartbeatSender {
 
     @Override
     public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
-        return Map.of();
+        return groupsByMaster;
     }
 
     @Override
@@ -76,6 +78,7 @@ final class FakeRoutes implements Routes, HeartbeatSender {
 
     @Override
     public Optional<Connection> send(String address, Set<String> groups) {
+        heartbeats.add(address);
         return Optional.empty();
     }
 }

@@ -3,13 +3,15 @@ package io.github.raftns.agent.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.agent.client.RouteMasters;
+import io.github.raftns.agent.client.RouteSummary;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class RouteRulesTest {
+final class RouteFilterTest {
     private final FakeClient client = new FakeClient();
     private final FakeRoutes routes = client.routes;
     private final RouteMasters whole = route("a:0:a1:6 b:0:b1:6");
@@ -74,9 +76,50 @@ final class RouteRulesTest {
     }
 
     @Test
-    void anInstanceWithoutProducersGetsEveryRoute() {
+    void anInstanceWithoutProducersGetsOnlyRoutesThatKeepTheirBrokers() {
         routes.hasProducers = false;
         push("a:0:a1:6");
+        assertThat(routes.cached).isSameAs(whole);
+
+        push("a:0:a1:6 b:1:b2:6");
+        RouteMasters withSlave = routes.atServer;
+        assertThat(routes.cached).isSameAs(withSlave);
+
+        push("a:0:a1:6");
+        assertThat(routes.cached).isSameAs(withSlave);
+    }
+
+    @Test
+    void aBrokerThatHadNoMasterBeforeHoldsNoRouteBack() {
+        routes.cached = route("a:0:a1:6 b:1:b2:6");
+        push("a:0:a2:6 b:1:b2:6");
         assertThat(routes.cached).isSameAs(routes.atServer);
+    }
+
+    @Test
+    void aMasterThatReturnsToAWithheldRouteGetsHeartbeatsAndCausesNoRebalance() {
+        routes.groupsByMaster = Map.of("a1", Set.of("producers"), "b1", Set.of("producers"));
+        client.consumers.routes.put("payments", new RouteSummary(""));
+        client.run(120_000);
+        client.consumers.calls.clear();
+        routes.heartbeats.clear();
+
+        push("a:0:a1:6");
+        client.run(4_000);
+        assertThat(routes.heartbeats).isEmpty();
+        assertThat(client.consumers.calls).isEmpty();
+
+        push("a:0:a1:6 b:0:b1:6");
+        client.run(4_000);
+        assertThat(routes.heartbeats).containsOnly("b1");
+        assertThat(client.consumers.calls).containsExactly("heartbeat", "heartbeat");
+    }
+
+    @Test
+    void noRouteIsLookedUpOnAConnectionThatCarriesMessages() {
+        client.servers.first.leaderAgeMillis = null;
+        client.servers.first.carriesMessages = true;
+        client.run(11_000);
+        assertThat(routes.lookups).isEmpty();
     }
 }
