@@ -380,7 +380,10 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} has fenced {{ $value }} silent brokers."
-          description: "`ns brokers` names them. Check whether they hang or have lost their host or network."
+          description: >-
+            Sends to a hung master fail, except those of unordered topics and those that the agent moves. `ns brokers`
+            names each broker, and the topics for which it is closed. Check whether they hang or have lost their host
+            or network.
 
       - alert: RaftnsBrokersLost
         expr: max by (cluster, namespace, job) (raftns_brokers_lost) > 0

@@ -5,6 +5,7 @@ import io.github.raftns.cli.topics.Remainder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
@@ -48,6 +49,12 @@ public abstract class ListConverter<T> implements ITypeConverter<List<T>> {
     public static final class Namespaces extends ListConverter<KvNamespace> {
         Namespaces() {
             super(KvNamespace::new);
+        }
+    }
+
+    public static final class TopicPatterns extends ListConverter<String> {
+        TopicPatterns() {
+            super(UnorderedTopics::checkPattern);
         }
     }
 

@@ -3,6 +3,7 @@ package io.github.raftns.e2e.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.lab.node.LogEvents;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -16,6 +17,7 @@ import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills and restarts a stock master, and checks that its slave acts as master meanwhile. A 5.x slave by default uses
+ * Kills or pauses a stock master, and checks when its slave acts as master. A 5.x slave by default uses
  * the requests that 4.9 NameServers understand ({@code GET_ROUTEINFO_BY_TOPIC} and {@code QUERY_DATA_VERSION}), or else
  * those of 5.x alone ({@code GET_BROKER_MEMBER_GROUP} and {@code BROKER_HEARTBEAT}). Both ways are tested.
  */
@@ -44,6 +47,8 @@ final class ActingMasterE2E {
     private static final int NODES = 3;
     private static final String TOPIC = "LabTopic";
     private static final int REPLICAS_OF_A_GROUP = 901;
+    /** A slave logs this when it begins to act, whether it was told or has asked. */
+    private static final Pattern ACTS = Pattern.compile("Min broker changed, old: 0-\\S+, new 1-");
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(60);
@@ -64,26 +69,10 @@ final class ActingMasterE2E {
     void everyNodeLetsTheSlaveActWhileTheMasterIsGoneAndTellsItSo(boolean compatible) throws Exception {
         LOG.info("compatibleWithOldNameSrv={}", compatible);
         try (Lab lab = Lab.open("acting-master-" + compatible)) {
-            RaftnsCluster cluster = RaftnsCluster.start(
-                    lab,
-                    NODES,
-                    new ReadyzLeaderLookup(),
-                    Map.of("supportActingMaster", "true", "notifyMinBrokerIdChanged", "true"));
-            cluster.awaitReady(READY_TIMEOUT);
-            BrokerSpec spec = BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
-                    .with("enableSlaveActingMaster", "true")
-                    .with("compatibleWithOldNameSrv", Boolean.toString(compatible))
-                    .with("registerNameServerPeriod", "10000");
-            StockBroker master = StockBroker.start(lab, spec);
-            master.awaitReady();
-            for (RaftnsNode node : cluster.nodes()) {
-                master.awaitKnownTo(node.address());
-            }
-            StockBroker slave = StockBroker.start(lab, spec.asSlave(1));
-            slave.awaitReady();
-            for (RaftnsNode node : cluster.nodes()) {
-                slave.awaitKnownTo(node.address());
-            }
+            RaftnsCluster cluster = startCluster(lab);
+            BrokerSpec spec = actingMasterOf(cluster).with("compatibleWithOldNameSrv", Boolean.toString(compatible));
+            StockBroker master = startRegistered(lab, cluster, spec);
+            StockBroker slave = startRegistered(lab, cluster, spec.asSlave(1));
             new MqAdmin(lab, spec.version()).createTopic(cluster.nameServers(), master, TOPIC);
             bothAreThere(cluster, master, slave, REGISTRATION_TIMEOUT);
             LOG.info("master and slave are known to all nodes");
@@ -100,6 +89,72 @@ final class ActingMasterE2E {
             ChildExit verified = Ns.verifyDeep(lab, cluster);
             assertThat(verified.output()).contains("equal on " + NODES + " nodes");
         }
+    }
+
+    @Test
+    void aSlaveActsForAHungMasterOnlyWhenItsLeaseEnds() throws Exception {
+        try (Lab lab = Lab.open("acting-master-hangs")) {
+            RaftnsCluster cluster = startCluster(lab);
+            BrokerSpec spec = actingMasterOf(cluster).with("brokerNotActiveTimeoutMillis", "30000");
+            StockBroker master = startRegistered(lab, cluster, spec);
+            StockBroker slave = startRegistered(lab, cluster, spec.asSlave(1));
+            new MqAdmin(lab, spec.version()).createTopic(cluster.nameServers(), master, TOPIC);
+            bothAreThere(cluster, master, slave, REGISTRATION_TIMEOUT);
+            HostPort leader = cluster.awaitLeader(READY_TIMEOUT).address();
+            long begun = System.nanoTime();
+            long actedBefore = slave.linesLogged(ACTS);
+
+            master.process().pause();
+
+            await().atMost(EXPIRY_TIMEOUT)
+                    .until(() -> eventsSince(cluster, begun).contains("fence"));
+            await("the end of the lease")
+                    .atMost(EXPIRY_TIMEOUT)
+                    .pollInterval(POLL)
+                    .until(() -> {
+                        String route =
+                                RawClient.route(leader, TOPIC, ASK_TIMEOUT).body();
+                        boolean unchanged = route.contains(master.address().toString()) && route.contains("\"perm\":6");
+                        boolean acts = slave.linesLogged(ACTS) > actedBefore;
+                        if (!unchanged || acts) {
+                            assertThat(RawClient.brokers(leader, ASK_TIMEOUT).getBrokersList())
+                                    .as("the registered brokers, once the slave acts or the route is %s", route)
+                                    .hasSize(1);
+                        }
+                        return acts;
+                    });
+            theSlaveActs(cluster, slave);
+        }
+    }
+
+    private static List<String> eventsSince(RaftnsCluster cluster, long sinceNanos) {
+        return cluster.events(sinceNanos).stream().map(LogEvents.Event::name).toList();
+    }
+
+    private static RaftnsCluster startCluster(Lab lab) throws InterruptedException {
+        RaftnsCluster cluster = RaftnsCluster.start(
+                lab,
+                NODES,
+                new ReadyzLeaderLookup(),
+                Map.of("supportActingMaster", "true", "notifyMinBrokerIdChanged", "true"));
+        cluster.awaitReady(READY_TIMEOUT);
+        return cluster;
+    }
+
+    private static BrokerSpec actingMasterOf(RaftnsCluster cluster) {
+        return BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
+                .with("enableSlaveActingMaster", "true")
+                .with("registerNameServerPeriod", "10000");
+    }
+
+    private static StockBroker startRegistered(Lab lab, RaftnsCluster cluster, BrokerSpec spec)
+            throws InterruptedException {
+        StockBroker broker = StockBroker.start(lab, spec);
+        broker.awaitReady();
+        for (RaftnsNode node : cluster.nodes()) {
+            broker.awaitKnownTo(node.address());
+        }
+        return broker;
     }
 
     /** What a stock broker logs when the notification of the smallest id in its group (905) arrives. */

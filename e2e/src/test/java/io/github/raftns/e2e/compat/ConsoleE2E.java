@@ -163,7 +163,8 @@ final class ConsoleE2E {
         checkBothLanguages("brokers");
         browser.awaitText("#broker-list .tabs", "All 5 Fenced 1 Wiped 1 Drained 1 Live 2");
         browser.click(".tabs a[href$=fenced]");
-        browser.awaitText("#broker-list", "billing-0", "Version 4.9.7", "1 of 1 broker");
+        browser.awaitText(
+                "#broker-list", "billing-0", "closes it for 0 of its 1 topics", "Version 4.9.7", "1 of 1 broker");
     }
 
     private void checkClusterChoice() throws Exception {

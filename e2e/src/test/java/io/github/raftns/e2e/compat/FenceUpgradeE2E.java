@@ -114,6 +114,7 @@ final class FenceUpgradeE2E {
         Map<String, String> settings = Map.of("raft.snapshotInterval", "3s");
         cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), settings, FORMER.nodeClassPath());
         Lifecycle.awaitVoters(cluster);
+        cluster.nameUnorderedTopics("*");
         List<String> topics = List.of(UNMARKED, WITH_ITEM);
         healthy = StockBroker.startWithTopics(lab, master("broker-a").with("forceRegister", "false"), topics);
         silent = StockBroker.startWithTopics(lab, master("broker-b"), topics);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of a former release to the present code. While both releases run, their nodes must give the same
+ * Rolls a cluster of a former release to the present code, after naming all topics as unordered. While both releases run, their nodes must give the same
  * routes at the same index, or the consumers of one group would divide different lists of queues. The first run builds
  * the former releases from the repository's history.
  */
@@ -77,6 +77,10 @@ final class MixedReleasesE2E {
         upgrade(nodes.get(1));
         fenceDrainAndFailOverUnder(nodes.get(2), UNMARKED);
         upgrade(nodes.get(2));
+        plain.process().pause();
+        awaitEqualRoutes(Set.of(UNMARKED));
+        Lifecycle.ns(lab, cluster, "topics", "unordered", "--remove=*");
+        awaitEqualRoutes(Set.of());
 
         Lifecycle.verifyDeep(lab, cluster);
         assertThat(nodes).flatMap(Lifecycle::setAside).isEmpty();
@@ -118,6 +122,7 @@ final class MixedReleasesE2E {
                 .start(lab);
         cluster = servers.cluster().orElseThrow();
         Lifecycle.awaitVoters(cluster);
+        Lifecycle.ns(lab, cluster, "topics", "unordered", "--add=*");
         group = ControlledGroup.start(lab, master(BrokerPair.HEALTHY), 2, servers.controllers());
         plain = StockBroker.start(lab, master(BrokerPair.AFFECTED));
         for (StockBroker broker : List.of(plain, group.masterIn(group.awaitInSync()))) {

@@ -116,6 +116,29 @@ final class OperatorHabitsE2E {
         awaitWritableMasters();
     }
 
+    @Test
+    void aWipeOutlastsTheRestartOfTheLeaderAndEndsWithARestartThatNoNodeSaw() throws Exception {
+        wipeWritePermissions();
+        RaftnsNode leader = cluster.awaitLeader(READY_TIMEOUT);
+        leader.process().kill();
+        leader.process().restart();
+        cluster.awaitReady(READY_TIMEOUT);
+        BrokerLogs.awaitHeartbeats(masters, 2);
+        for (StockBroker master : masters) {
+            assertThat(Routes.of(leader, topic(WIPED, master))).contains("\"perm\":4");
+        }
+
+        cluster.killAll();
+        for (StockBroker master : masters) {
+            master.process().kill();
+            master.process().restart();
+        }
+        cluster.restartAll();
+        cluster.awaitReady(READY_TIMEOUT);
+
+        awaitWritableMasters();
+    }
+
     /** Runs first, because a restart is another reason for a node to ask a broker for its topics. */
     @Test
     @Order(1)

@@ -138,6 +138,7 @@ final class LivenessLab implements AutoCloseable {
 
     private void start() throws Exception {
         cluster.awaitReady(READY_TIMEOUT);
+        cluster.nameUnorderedTopics("*"); // so that routes show each fence
         SimulatedBrokers.start(lab, cluster.nameServers(), WELL, CLUSTER + "-well")
                 .awaitLine("simulated brokers", "READY"::equals, REGISTRATION_TIMEOUT);
         String loggingHome =

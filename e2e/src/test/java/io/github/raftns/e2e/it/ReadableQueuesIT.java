@@ -33,6 +33,7 @@ final class ReadableQueuesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final String PLAIN = "plain";
+    private static final String UNORDERED = "unordered";
     private static final String FIFO = "fifo";
 
     private HostPort stock;
@@ -66,13 +67,14 @@ final class ReadableQueuesIT {
                 lab, 1, new ReadyzLeaderLookup(), Map.of("raft.probeAfter", "1s", "raft.fenceAfter", "4s"));
         server.awaitReady();
         cluster.awaitReady(TIMEOUT);
+        cluster.nameUnorderedTopics(UNORDERED, FIFO);
         stock = server.address();
         node = cluster.nodes().get(0).address();
     }
 
     private StockBroker startBroker(Lab lab, String name) throws InterruptedException {
         return StockBroker.startWithTopics(
-                lab, BrokerSpec.master(RocketmqVersion.V5_5_0, name, stock + ";" + node), List.of(PLAIN));
+                lab, BrokerSpec.master(RocketmqVersion.V5_5_0, name, stock + ";" + node), List.of(PLAIN, UNORDERED));
     }
 
     private static void createFifoTopic(StockBroker broker) throws IOException, InterruptedException {
@@ -84,15 +86,17 @@ final class ReadableQueuesIT {
                 .isZero();
     }
 
-    /** Waits until the node differs from stock in nothing but which brokers of the plain topic are writable. */
+    /** Waits until the node differs from stock in nothing but which brokers of the unordered topic are writable. */
     private void awaitStocksRoutesWithWritable(String... brokers) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            String plain = route(node, PLAIN);
-            assertThat(RouteText.writableNames(plain)).containsExactly(brokers);
-            assertThat(plain.replace("\"perm\":4", "\"perm\":6"))
+            String unordered = route(node, UNORDERED);
+            assertThat(RouteText.writableNames(unordered)).containsExactly(brokers);
+            assertThat(unordered.replace("\"perm\":4", "\"perm\":6"))
                     .contains("broker-a", "broker-b")
-                    .isEqualTo(route(stock, PLAIN));
-            assertThat(route(node, FIFO)).contains("broker-a", "broker-b").isEqualTo(route(stock, FIFO));
+                    .isEqualTo(route(stock, UNORDERED));
+            for (String topic : List.of(PLAIN, FIFO)) {
+                assertThat(route(node, topic)).contains("broker-a", "broker-b").isEqualTo(route(stock, topic));
+            }
             assertThat(clusterInfo(node)).isEqualTo(clusterInfo(stock));
         });
     }

@@ -88,6 +88,7 @@ final class OuterFaultsE2E {
     @Test
     void aFenceMovesTheSendsOfClientsWithoutTheAgentAndKeepsTheOuterAddress() throws Exception {
         startNodes(1, Map.of(), TestJvm.classPath());
+        cluster.nameUnorderedTopics("*");
         StockBroker b = startTwoBrokersAndPublishTheFirst();
         HostPort outerOfB = outside.publish(b);
         // A client never retries these sends, so only a new route can move them.

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -233,6 +236,16 @@ public final class RaftnsCluster {
             newest = Math.max(newest, node.meters().term());
         }
         return newest;
+    }
+
+    /** Writes what {@code ns topics unordered --add} writes, through the first node. Every release stores it. */
+    public void nameUnorderedTopics(String... patterns) {
+        for (String pattern : patterns) {
+            RawClient.require(
+                    nodes.getFirst().address(),
+                    RequestCode.PUT_KV,
+                    Map.of("namespace", UnorderedTopics.NAMESPACE.value(), "key", pattern, "value", ""));
+        }
     }
 
     /** Fails unless {@code ns verify} finds equal digests on all nodes. */

@@ -35,7 +35,13 @@ final class RecordedState {
         assertThat(cluster.shows(node, "raft.stockQueueOrder=false")).isTrue();
     }
 
-    /** Checks the master that is fenced in the data of 0.4.0. It stays writable only where no other master is. */
+    /** Checks the master that is fenced in the data of 0.4.0, while no topic is named as unordered. */
+    static void assertSilentMasterIsWritable(Cluster cluster, int node) {
+        Cluster.await(Cluster.PATIENCE)
+                .untilAsserted(() -> assertThat(route(cluster, node, "Shared")).contains(queues("broker-d", 6)));
+    }
+
+    /** Checks that master for unordered topics. It stays writable only where no other master is. */
     static void assertSilentMasterIsReadable(Cluster cluster, int node) {
         assertThat(route(cluster, node, "Shared")).contains("\"0\":\"127.9.0.5:9896\"", queues("broker-d", 4));
         assertThat(route(cluster, node, "TopicD")).contains(queues("broker-d", 6));

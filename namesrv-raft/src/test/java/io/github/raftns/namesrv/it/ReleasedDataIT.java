@@ -37,11 +37,13 @@ class ReleasedDataIT {
     private final String resources;
     private final String clusterId;
     private final int featureLevel;
+    private final boolean namesUnorderedTopics;
 
     ReleasedDataIT(String release, String clusterId, int featureLevel) {
         this.resources = "release-" + release;
         this.clusterId = clusterId;
         this.featureLevel = featureLevel;
+        this.namesUnorderedTopics = release.equals("0.7.0");
     }
 
     @Test
@@ -82,8 +84,15 @@ class ReleasedDataIT {
             cluster.numbers().forEach(node -> RecordedGroups.enableFailover(cluster, node));
         }
         cluster.numbers().forEach(node -> cluster.start(node, SUPPORTED_LEVEL));
+        Operator operator = new Operator(cluster);
         Items items = new Items(cluster, "later");
         items.put(1, "new");
+        if (!namesUnorderedTopics) {
+            if (featureLevel >= Membership.THIRD_FEATURE_LEVEL) {
+                RecordedState.assertSilentMasterIsWritable(cluster, 1);
+            }
+            operator.run("topics", "unordered", "--add", "*");
+        }
         items.healAndVerify();
 
         for (int node : cluster.numbers()) {
@@ -99,7 +108,6 @@ class ReleasedDataIT {
                 RecordedState.assertOnlyFifoTopicIsMarked(cluster, node);
             }
         }
-        Operator operator = new Operator(cluster);
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
         assertThat(operator.members().getFeatureLevel()).isEqualTo(featureLevel);
         if (featureLevel >= Membership.FIFTH_FEATURE_LEVEL) {

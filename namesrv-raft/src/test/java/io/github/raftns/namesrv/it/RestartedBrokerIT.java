@@ -6,12 +6,14 @@ import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.wire.BrokerTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +39,7 @@ class RestartedBrokerIT {
     }
 
     @Test
-    void aWipeOutlastsANewLeaderAndALostConnectionAndEndsWithAKilledBrokersReturn() throws IOException {
+    void aWipeOutlastsANewLeaderAndALostConnectionAndEndsWithAKilledBrokersReturn() throws Exception {
         Broker broker = cluster.broker("b").withTopics("b", "LabCluster", "Kept", "Former");
         try (ListeningBroker port = new ListeningBroker()) {
             port.answering(true);
@@ -50,7 +52,11 @@ class RestartedBrokerIT {
             cluster.start(former);
             cluster.stabilise();
             broker.disconnect(former);
-            registerEverywhere(broker);
+            Future<IncomingResponse> reconnected = cluster.later(() -> broker.register(former));
+            while (!reconnected.isDone()) {
+                broker.register(former % 3 + 1); // unlike a real broker, this one answers probes only while it asks
+            }
+            assertThat(reconnected.get().code()).isZero();
             assertThat(brokers().getMasksCount()).isEqualTo(1);
             Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getPathProven());
         }
@@ -70,6 +76,33 @@ class RestartedBrokerIT {
         cluster.stabilise();
         assertThat(cluster.numbers()).allMatch(node -> cluster.knows(node, "Kept") && !cluster.knows(node, "Former"));
         cluster.healAndVerify();
+    }
+
+    @Test
+    void aWipeOutlastsTheLossOfAllConnectionsButNotARestartThatAllNodesMissed() throws IOException {
+        Broker broker = cluster.broker("b").withTopics("b", "LabCluster", "Kept");
+        try (ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
+            broker.at(port.address());
+            registerEverywhere(broker);
+            // A close does not count while the nodes are busy with their start.
+            Cluster.await(PATIENCE).untilAsserted(() -> {
+                wipe();
+                cluster.numbers().forEach(broker::disconnect);
+                int probes = port.pending().size();
+                Cluster.await(PATIENCE).until(() -> port.pending().size() > probes + 1);
+                registerEverywhere(broker);
+                assertThat(brokers().getMasksCount()).isEqualTo(1);
+            });
+
+            cluster.numbers().forEach(cluster::stop);
+            cluster.numbers().forEach(broker::disconnect);
+            cluster.numbers().forEach(cluster::start);
+            cluster.stabilise();
+            assertThat(brokers().getMasksCount()).isEqualTo(1);
+            registerEverywhere(broker);
+
+            assertThat(brokers().getMasksCount()).isZero();
+        }
     }
 
     private void registerEverywhere(Broker broker) throws IOException {

@@ -33,11 +33,27 @@ class SilentMasterIT {
                             .code())
                     .isZero();
             EncodedBody before = cluster.route("alone");
+            EncodedBody ordersBefore = cluster.route("orders");
             Cluster.await(Cluster.PATIENCE).until(() -> port.pending().size() > 2); // probes recur after an answer
             port.answering(false);
             Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(1).getFencedBrokers() == 1);
 
             Operator operator = new Operator(cluster);
+            assertThat(cluster.route("orders")).isEqualTo(ordersBefore);
+            assertThat(operator.run("brokers")).contains("the fence closes it for no topic");
+            assertThat(operator.run("explain", "orders"))
+                    .contains("not named as unordered", "ns topics unordered --add=orders");
+            assertThat(operator.run("events")).contains("close it for sending only for unordered topics");
+
+            operator.run("topics", "unordered", "--add=orders,al*");
+            assertThat(operator.run("brokers")).contains("the fence closes it for orders, of its 2 topics");
+            assertThat(operator.run("brokers", "--json"))
+                    .contains("\"closedTopics\":1,\"closedTopicNames\":[\"orders\"]");
+            assertThat(cluster.page(1, "/api/brokers")).contains("\"closedTopicNames\":[\"orders\"]");
+            assertThat(cluster.page(1, "/api/problems?states=true")).contains("the fence closes it for orders");
+            assertThat(operator.run("explain", "orders"))
+                    .contains("is named as unordered", "without its write permission")
+                    .doesNotContain("--add");
             assertThat(cluster.route("alone")).isEqualTo(before);
             assertThat(operator.run("route", "orders"))
                     .containsPattern("healthy .* rw ")
@@ -53,7 +69,34 @@ class SilentMasterIT {
                     .containsPattern("hung .* rw ")
                     .contains("The topic is ordered (ORDER_TOPIC_CONFIG)");
             assertThat(operator.run("explain", "orders"))
-                    .contains("keeps its write permission, because the topic is ordered");
+                    .contains("keeps its write permission, because the topic is ordered")
+                    .doesNotContain("unordered");
+            assertThat(operator.run("brokers")).contains("the fence closes it for no topic");
+        }
+    }
+
+    @Test
+    void theListOfUnorderedTopicsIsChangedWhollyOrNotAtAll(@TempDir Path directory) throws IOException {
+        try (Cluster cluster = Cluster.start(directory, 1, Map.of())) {
+            assertThat(cluster.broker("b")
+                            .withTopics("clicks", "logs-a", "logs-b")
+                            .register(1)
+                            .code())
+                    .isZero();
+            Operator ns = new Operator(cluster);
+            assertThat(ns.run("topics", "unordered")).contains("No topic is named as unordered");
+
+            assertThat(ns.run("topics", "unordered", "--add", "logs-*, clikcs"))
+                    .containsPattern("logs-\\* +2")
+                    .contains("'clikcs' matches no topic yet", "clicks");
+            assertThat(ns.fail("topics", "unordered", "--add", "clicks", "--remove", "clikcs,logs-a"))
+                    .contains("nothing was changed", "the pattern 'logs-*' matches it");
+            assertThat(CommandLine.nsInThisJvm(ns.arguments("topics", "unordered", "--add", "clicks,*-a")))
+                    .satisfies(result -> assertThat(result.code()).isEqualTo(2))
+                    .satisfies(result -> assertThat(result.output()).contains("only at the end"));
+
+            assertThat(ns.run("topics", "unordered", "--remove", "clikcs", "--json"))
+                    .isEqualTo("[{\"pattern\":\"logs-*\",\"topics\":2}]\n");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -29,8 +30,8 @@ public final class StandingLiveness implements LeaderLiveness {
     }
 
     @Override
-    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
-        return CompletableFuture.completedStage(Optional.of(suspected));
+    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, RestartCheck check) {
+        return CompletableFuture.completedStage(Optional.of(check == RestartCheck.ALWAYS));
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.github.raftns.cli.command.brokers;
 
 import io.github.raftns.cli.command.Ages;
+import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.FenceText;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -101,7 +103,7 @@ final class BrokerRows {
     /** Returns why the broker is fenced, what the leader suspects, and why it could not fence the broker early. */
     private static String why(BrokerRow row) {
         return Stream.of(
-                        row.getFenceReason().isEmpty() ? "" : "fenced because " + row.getFenceReason(),
+                        row.getFenceReason().isEmpty() ? "" : "fenced because " + FenceText.of(row),
                         row.getNotes(),
                         row.getNoFenceReason().isEmpty() ? "" : "cannot be fenced early: " + row.getNoFenceReason())
                 .filter(part -> !part.isEmpty())
@@ -191,6 +193,10 @@ final class BrokerRows {
             json.writeNumberProperty("fencedSinceMillis", row.getFencedSinceMillis());
             json.writeStringProperty("fenceCause", row.getFenceCause());
             json.writeStringProperty("fenceReason", row.getFenceReason());
+        }
+        if (row.hasClosedTopics()) {
+            json.writeNumberProperty("closedTopics", row.getClosedTopics());
+            Json.texts(json, "closedTopicNames", row.getClosedTopicNamesList());
         }
         json.writeStringProperty("noFenceReason", row.getNoFenceReason());
         writeMask(json, Masks.of(row, brokers), now);

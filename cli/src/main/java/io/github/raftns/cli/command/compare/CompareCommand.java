@@ -13,6 +13,7 @@ import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.util.ArrayList;
@@ -131,12 +132,16 @@ public final class CompareCommand implements Callable<Integer> {
                 && Json.text(configuration.value()).lines().anyMatch(line -> line.startsWith(KEY_OF_OURS));
     }
 
+    /** Leaves out the unordered topics, which mean nothing to a stock server. */
     private static List<KvNamespace> namespacesOf(Nodes nodes, HostPort here) throws CliFailure {
         Answer<KvNamespaces> answer = nodes.ask(here, NodeConnection::kvNamespaces);
         if (!answer.given()) {
             throw new CliFailure("the key-value namespaces of " + here + " cannot be listed: " + answer.problem());
         }
-        return answer.value().getNamesList().stream().map(KvNamespace::new).toList();
+        return answer.value().getNamesList().stream()
+                .map(KvNamespace::new)
+                .filter(namespace -> !namespace.equals(UnorderedTopics.NAMESPACE))
+                .toList();
     }
 
     private static String conclusion(int differences, List<String> problems) {

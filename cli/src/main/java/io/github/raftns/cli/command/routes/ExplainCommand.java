@@ -96,6 +96,9 @@ public final class ExplainCommand implements Callable<Integer> {
             ns.print("");
             table.printTo(ns.out());
             printOrderMark(ns, explanation.getOrderMark());
+            if (explanation.getUnordered()) {
+                ns.print("The topic is named as unordered, so its sends move away from a hung master.");
+            }
         }
         explanation.getFindingsList().forEach(finding -> print(finding, now));
         if (explanation.getNearNamesCount() > 0) {

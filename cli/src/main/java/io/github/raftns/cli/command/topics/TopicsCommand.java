@@ -43,7 +43,12 @@ import tools.jackson.core.json.JsonFactory;
         description = "Lists all topics, one a line, as the first reachable node knows them.",
         synopsisSubcommandLabel = "[COMMAND]",
         footer = {"  ns topics", "  ns topics -c DefaultCluster", "  ns topics check"},
-        subcommands = {TopicsCommand.Listing.class, TopicsCheckCommand.class, TopicsSpreadCommand.class})
+        subcommands = {
+            TopicsCommand.Listing.class,
+            TopicsCheckCommand.class,
+            TopicsSpreadCommand.class,
+            TopicsUnorderedCommand.class
+        })
 public final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsContext ns;
@@ -102,13 +107,17 @@ public final class TopicsCommand implements Callable<Integer> {
         return ns;
     }
 
-    /** Returns a reader that tries the leader, the other members, and then the given addresses, which may be stock. */
-    NameServers nameServers(Nodes nodes) throws CliFailure {
+    void refuseCluster() {
         if (cluster.name().isPresent()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--cluster before a subcommand would be ignored; write it after 'check', or for 'spread' leave it out");
+                    "--cluster before a subcommand would be ignored; write it after 'check', or else leave it out");
         }
+    }
+
+    /** Returns a reader that tries the leader, the other members, and then the given addresses, which may be stock. */
+    NameServers nameServers(Nodes nodes) throws CliFailure {
+        refuseCluster();
         Survey survey = Survey.take(
                 nodes,
                 nodes.askAll(ns.addresses(), NodeConnection::isNode).stream()

@@ -167,11 +167,16 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /** Implements {@link LeaderLiveness#hasProcessEnded}, and gives the result to {@code next}. */
-    void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
-        Optional<TrackedBroker> stopped = ports.directory()
-                .find(broker.key())
-                .map(current -> brokers.get(current.broker(), current.epoch()))
-                .filter(state -> state.mayHaveRestarted(brokers.now()));
+    void hasProcessEnded(BrokerIdentity broker, RestartCheck check, Consumer<Boolean> next) {
+        Optional<TrackedBroker> tracked =
+                ports.directory().find(broker.key()).map(current -> brokers.get(current.broker(), current.epoch()));
+        Optional<TrackedBroker> stopped = tracked.filter(state -> state.mayHaveRestarted(brokers.now()));
+        boolean suspected = switch (check) {
+            case IF_PROBES_FAILED -> false;
+            case UNLESS_PROBES_SUCCEEDED ->
+                tracked.filter(this::hasOutlivedItsClose).isEmpty();
+            case ALWAYS -> true;
+        };
         if (!suspected && stopped.isEmpty()) {
             next.accept(false);
             return;
@@ -184,6 +189,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             }
             next.accept(!connected);
         });
+    }
+
+    /** Only an address that gets recurring probes would show a restart after the close. */
+    private boolean hasOutlivedItsClose(TrackedBroker state) {
+        return state.hasAnsweredEverSinceItsClose() && reachability.path(state.registered()) == ProbePath.ADDRESS;
     }
 
     /** Implements {@link LeaderLiveness#removeIfDead}, and gives the result to {@code next}. */

@@ -31,6 +31,11 @@ record Close(
                 observed.compareTo(period) > 0 ? observed : period);
     }
 
+    /** Whether this node has paused since the close. */
+    boolean isPostponed() {
+        return waitFromNanos != atNanos;
+    }
+
     Close withGraceFrom(long nanos) {
         return new Close(atNanos, waitFromNanos, nanos, false, false, period);
     }

@@ -32,13 +32,12 @@ public interface LeaderLiveness {
 
     /**
      * Finds out whether the process that last registered as this broker has ended, in which case a request on a new
-     * connection comes from a new process. It has ended if there is a sign of a restart and none of the connections on
+     * connection comes from a new process. It has ended if a restart is suspected and none of the connections on
      * which it registered, at any member, answers a probe. Never completes exceptionally.
      *
-     * @param suspected whether the caller has seen a sign of a restart. An address that stopped answering is one too
      * @return empty if this node does not lead
      */
-    CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected);
+    CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, RestartCheck check);
 
     /**
      * Removes a broker at once that was seen to close all its connections and whose address answers no member, so that a

@@ -235,11 +235,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
-    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, RestartCheck check) {
         return asLeader(
                 Optional::empty,
-                result -> heartbeatManager.hasProcessEnded(
-                        broker, suspected, ended -> result.complete(Optional.of(ended))));
+                result ->
+                        heartbeatManager.hasProcessEnded(broker, check, ended -> result.complete(Optional.of(ended))));
     }
 
     @Override

@@ -199,6 +199,15 @@ final class TrackedBroker {
         return nowNanos - stoppedAnsweringNanos < StockTiming.LONGEST_PERIOD.toNanos();
     }
 
+    /**
+     * Whether its last close counted, so that it was probed at once, and no probe has failed since. A close before this
+     * term, or before a pause of this node, may have been followed by a restart that no probe met.
+     */
+    boolean hasAnsweredEverSinceItsClose() {
+        boolean isWatched = close.atNanos() >= 0 && close.atNanos() == anyCloseNanos && !close.isPostponed();
+        return isWatched && connection() != Connection.CLOSED && !close.probeFailed();
+    }
+
     /** A connection on which the broker has registered answered a probe, so its process has not ended. */
     void onStillConnected() {
         stoppedAnsweringNanos = TrackedBrokers.NEVER;

@@ -30,12 +30,13 @@ import java.util.TreeMap;
  * the replica of the smallest id leaves  all that are left   offlineBrokerAddr   replicas are left, and the group
  *   (unregisters or expires)                                                     has the acting master enabled
  * a replica changes its id or address    as if it joined, if that rule applies
- * a replica is fenced                    as if it left
- * a replica is unfenced                  as if it joined
- * a fenced replica leaves                nobody
+ * a fence costs a replica its role       as if it left
+ * such a replica is unfenced             as if it joined
+ * such a replica leaves                  nobody
  * </pre>
  *
- * <p>The replica with the smallest id decides whether its group has the acting master enabled.
+ * <p>The replica with the smallest id decides whether its group has the acting master enabled. A master that merely
+ * hangs {@linkplain ReplicaRecord#keepsItsRole keeps its role}, so its slaves are told when its lease ends.
  *
  * <p>Entry boundaries are found from the changes: an entry after which the group still exists begins with the group's
  * row. After any other entry there is nobody to notify.
@@ -78,10 +79,10 @@ final class MinimumIdRule {
             }
         } else if (change instanceof RouteChange.ReplicaPut put) {
             Replicas group = replicas(put.replica().key().name());
-            if (put.replica().isFenced()) {
-                leave(group, put.replica().key().id());
-            } else {
+            if (put.replica().keepsItsRole()) {
                 come(group, put.replica());
+            } else {
+                leave(group, put.replica().key().id());
             }
         } else if (change instanceof RouteChange.ReplicaRemoved removed) {
             leave(replicas(removed.key().name()), removed.key().id());
@@ -125,7 +126,7 @@ final class MinimumIdRule {
         group.beginEntry();
     }
 
-    /** Tracks the unfenced replicas of one group from one log entry to the next. */
+    /** Tracks the replicas of one group that keep their roles, from one log entry to the next. */
     private static final class Replicas {
         private final BrokerName name;
         private final SortedMap<BrokerId, ReplicaRecord> now = new TreeMap<>();
@@ -135,7 +136,7 @@ final class MinimumIdRule {
         Replicas(BrokerName name, GroupView before) {
             this.name = name;
             now.putAll(before == null ? Collections.emptySortedMap() : before.replicas());
-            now.values().removeIf(ReplicaRecord::isFenced);
+            now.values().removeIf(replica -> !replica.keepsItsRole());
             beginEntry();
         }
 

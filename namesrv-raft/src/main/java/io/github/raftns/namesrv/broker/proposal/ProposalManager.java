@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.metrics.EventCounter;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -243,7 +244,7 @@ public final class ProposalManager implements LeaderApi {
     /** Refuses if the registered process has ended: a new process must register even with the same data version. */
     private CompletionStage<Outcome> confirmSameProcess(LeaderRequest.Confirm request, BrokerIdentity broker) {
         return ports.liveness()
-                .hasProcessEnded(broker, false)
+                .hasProcessEnded(broker, RestartCheck.IF_PROBES_FAILED)
                 .thenCompose(ended -> ended.orElse(false)
                         ? CompletableFuture.completedStage(new Outcome.Refused(
                                 Refusal.STALE_EPOCH, "the process that registered as " + broker.key() + " has ended"))

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.ReceivedRegistration;
 import io.github.raftns.namesrv.metrics.OverloadSource;
@@ -44,7 +45,7 @@ final class RegistrationEvaluator {
 
     private record DecideAgain(int retries, FormerProcess formerProcess) implements Result {}
 
-    private record ProcessQuery(BrokerIdentity broker, Epoch epoch, boolean suspected) {}
+    private record ProcessQuery(BrokerIdentity broker, Epoch epoch, RestartCheck check) {}
 
     private record OlderTable(DataVersion stored, DataVersion reported, long sinceNanos) {}
 
@@ -101,7 +102,7 @@ final class RegistrationEvaluator {
         return switch (decision) {
             case RegistrationRules.Propose propose -> propose(facts, propose.command());
             case RegistrationRules.Confirm _ -> confirm(facts);
-            case RegistrationRules.AskAboutFormerProcess ask -> askAboutFormerProcess(facts, ask.suspected());
+            case RegistrationRules.AskAboutFormerProcess ask -> askAboutFormerProcess(facts, ask.check());
             case RegistrationRules.RefuseClaim claim -> refuse(facts, claim);
             case RegistrationRules.RefuseRepeat repeat -> {
                 rememberRepeat(facts);
@@ -160,16 +161,16 @@ final class RegistrationEvaluator {
      * Asks liveness whether the broker's former process has ended. That takes a second if the process is silent, and
      * nodes retry faster, so the answer "ended" also applies to the requests that were queued when it was asked.
      */
-    private CompletionStage<Result> askAboutFormerProcess(RegistrationFacts facts, boolean suspected) {
+    private CompletionStage<Result> askAboutFormerProcess(RegistrationFacts facts, RestartCheck check) {
         Epoch epoch = facts.stored() == null ? Epoch.NONE : facts.stored().epoch();
-        ProcessQuery query = new ProcessQuery(facts.broker(), epoch, suspected);
+        ProcessQuery query = new ProcessQuery(facts.broker(), epoch, check);
         Long lastAsked = endedProcesses.get(query);
         if (lastAsked != null && facts.request().enteredNanos() - lastAsked <= 0) {
             return completedStage(new DecideAgain(facts.retries(), FormerProcess.ENDED));
         }
         long now = ports.clock().nanoTime();
         return ports.liveness()
-                .hasProcessEnded(facts.broker(), suspected)
+                .hasProcessEnded(facts.broker(), check)
                 .thenApplyAsync(ended -> afterQuery(facts, query, now, ended), ports.thread());
     }
 

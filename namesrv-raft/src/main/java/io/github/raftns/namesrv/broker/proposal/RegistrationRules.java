@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.proposal;
 
+import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.IdClaim;
@@ -90,12 +91,8 @@ final class RegistrationRules {
     /** Refuses the repeat of an id that the broker no longer has, and remembers when that first happened. */
     record RefuseRepeat(Outcome.Refused refusal) implements Decision {}
 
-    /**
-     * Asks liveness whether the broker's former process has ended.
-     *
-     * @param suspected whether the registration shows a sign of a restart
-     */
-    record AskAboutFormerProcess(boolean suspected) implements Decision {}
+    /** Asks liveness whether the broker's former process has ended. */
+    record AskAboutFormerProcess(RestartCheck check) implements Decision {}
 
     /** Asks liveness whether the broker is still registered, since an expiry or fence may be under way. */
     record Confirm() implements Decision {}
@@ -177,8 +174,13 @@ final class RegistrationRules {
                     !stored.equals(DataVersion.INITIAL) && facts.version().timestamp() > stored.timestamp();
             return later ? ofNewProcess(facts) : ofSameProcess(facts);
         }
-        // Within one process, no part of the version goes back unless the clock does.
-        return ofUnknownProcess(facts, stored.isNewerThan(facts.version()));
+        if (stored.isNewerThan(facts.version())) {
+            // Within one process, no part of the version goes back unless the clock does.
+            return ofUnknownProcess(facts, RestartCheck.ALWAYS);
+        }
+        // A wipe must not outlast a restart that the nodes have missed, so it ends where they cannot tell.
+        boolean isWiped = facts.view().isWipedMaster(facts.broker().key());
+        return ofUnknownProcess(facts, isWiped ? RestartCheck.UNLESS_PROBES_SUCCEEDED : RestartCheck.IF_PROBES_FAILED);
     }
 
     /** The epoch is new anyway, so a new process matters only if a former master left a wipe, tombstones or topics. */
@@ -199,12 +201,12 @@ final class RegistrationRules {
             return ofNewProcess(facts);
         }
         // The master has expired.
-        return facts.arrival().newConnection() ? ofUnknownProcess(facts, true) : ofSameProcess(facts);
+        return facts.arrival().newConnection() ? ofUnknownProcess(facts, RestartCheck.ALWAYS) : ofSameProcess(facts);
     }
 
-    private static Decision ofUnknownProcess(RegistrationFacts facts, boolean restartSuspected) {
+    private static Decision ofUnknownProcess(RegistrationFacts facts, RestartCheck check) {
         return switch (facts.formerProcess()) {
-            case NOT_ASKED -> new AskAboutFormerProcess(restartSuspected);
+            case NOT_ASKED -> new AskAboutFormerProcess(check);
             case MAY_RUN -> ofSameProcess(facts);
             case ENDED -> ofNewProcess(facts);
         };
@@ -243,7 +245,12 @@ final class RegistrationRules {
 
     private static Decision write(RegistrationFacts facts, BrokerProcess process, LogIndex endedDeletions) {
         return facts.retries() > RETRIES_MAX
-                ? propose(facts, withoutLaterDeletions(facts), null, process, endedDeletions)
+                ? propose(
+                        facts,
+                        facts.view().withoutIgnoredTopics(withoutLaterDeletions(facts)),
+                        null,
+                        process,
+                        endedDeletions)
                 : writeDifference(facts, facts.registration(), process, endedDeletions);
     }
 

@@ -69,7 +69,8 @@ final class StateCopy {
                     EventKind.REPLICAS_CHANGED,
                     machine.applied().term()));
         }
-        return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt()));
+        return apply(new RegisterBroker(
+                view().withoutIgnoredTopics(registration), null, true, nowMillis, BrokerProcess.SAME, copiedAt()));
     }
 
     void remove(ReplicaRecord registered) {

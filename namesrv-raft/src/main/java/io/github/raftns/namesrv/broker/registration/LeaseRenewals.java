@@ -111,11 +111,16 @@ public final class LeaseRenewals {
                 || liveness.isSuspect(replica.key(), replica.epoch(), replica.heartbeatTimeoutMillis());
     }
 
-    /** Checks the leader contact again, because it may have been lost since the unchanged registration arrived. */
+    /**
+     * Checks the leader contact again, because it may have been lost since the unchanged registration arrived. A wiped
+     * master's first registration on a connection always goes to the leader, which decides whether the wipe ends.
+     */
     boolean canAnswerLocally(PendingRegistration pending, RouteView view) {
         ReplicaRecord replica = view.replica(pending.broker().key());
         return !pending.needsConfirmation()
                 && !allNeedConfirmation()
+                && !(pending.arrival().newConnection()
+                        && view.isWipedMaster(pending.broker().key()))
                 && (replica == null || pending.context().matchesEpochOf(replica));
     }
 

@@ -71,9 +71,7 @@ public final class QueryDataVersionHandler {
             if (outcome instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
             } else if (outcome.isSuccess()) {
-                // The leader has confirmed the process, and the version is the registered one.
-                renewals.acknowledgeRegistration(
-                        context.peer(), replica.get().identity(), replica.get().epoch());
+                acknowledgeProcess(context, replica.get());
                 Optional<ReplicaRecord> now = registered(context, request).filter(found -> !found.isFenced());
                 context.reply(answer(
                         context,
@@ -89,6 +87,16 @@ public final class QueryDataVersionHandler {
                                 : context.failure(outcome));
             }
         });
+    }
+
+    /**
+     * Counts the query as a registration on its connection, since the version is the registered one and the leader has
+     * seen no restart. That is too little for a wiped master, whose next registration must decide whether the wipe ends.
+     */
+    private void acknowledgeProcess(RequestContext context, ReplicaRecord replica) {
+        if (!context.view().isWipedMaster(replica.key())) {
+            renewals.acknowledgeRegistration(context.peer(), replica.identity(), replica.epoch());
+        }
     }
 
     private static Optional<ReplicaRecord> registered(RequestContext context, QueryDataVersionRequest request) {

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.state.inspect.LostBrokers.Departure;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.BrokerTables;
+import io.github.raftns.rpc.inspect.FenceText;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -127,8 +128,7 @@ final class BrokerList {
                 .or(() -> row.replica().map(each -> each.replica().getAddress()))
                 .orElse("");
         return switch (state) {
-            case FENCED ->
-                new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), broker.getFenceReason());
+            case FENCED -> new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), FenceText.of(broker));
             case SUSPECT -> new Trouble(state, row.name(), address, 0, broker.getNotes());
             case DRAINED, WIPED ->
                 new Trouble(

@@ -29,6 +29,7 @@ import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
@@ -48,6 +49,8 @@ import java.util.function.Supplier;
 
 /** Builds the protobuf bodies of the replies that {@link NativeHandler} sends. Thread-safe. */
 final class NativeReplies {
+    private static final int CLOSED_TOPIC_NAMES_MAX = 16;
+
     private final NodeInfo nodeInfo;
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
@@ -179,7 +182,9 @@ final class NativeReplies {
                 BrokerTable.newBuilder().setIndex(view.at().index().value());
         for (GroupView group : view.groups()) {
             for (ReplicaRecord replica : group.replicas().values()) {
-                table.addBrokers(broker(group, replica, reasons, outer));
+                BrokerRow.Builder row = broker(group, replica, reasons, outer);
+                addClosedTopics(row, view, group, replica);
+                table.addBrokers(row);
             }
             if (group.isMasked()) {
                 table.addMasks(WriteMask.newBuilder()
@@ -225,7 +230,8 @@ final class NativeReplies {
                 .build();
     }
 
-    private BrokerRow broker(GroupView group, ReplicaRecord replica, FenceReasons reasons, OuterAddresses outer) {
+    private BrokerRow.Builder broker(
+            GroupView group, ReplicaRecord replica, FenceReasons reasons, OuterAddresses outer) {
         BrokerLiveness lease = liveness.describe(replica.key(), replica.epoch());
         GroupRecord.Mask mask = group.row().mask();
         ReplicaRecord.Fence fence = replica.fence();
@@ -263,8 +269,19 @@ final class NativeReplies {
                 .setFenced(fence != null)
                 .setFencedSinceMillis(fence == null ? 0 : fence.sinceMillis())
                 .setFenceReason(fence == null ? "" : reasons.of(fence))
-                .setFenceCause(fence == null ? "" : fence.cause().label())
-                .build();
+                .setFenceCause(fence == null ? "" : fence.cause().label());
+    }
+
+    /** A fenced master that routes omit is closed for all its topics, whose names would say nothing more. */
+    private static void addClosedTopics(BrokerRow.Builder row, RouteView view, GroupView group, ReplicaRecord replica) {
+        if (replica.equals(group.silentMaster())) {
+            List<String> closed =
+                    view.topicsClosedByFence(group).map(TopicName::value).toList();
+            row.setClosedTopics(closed.size());
+            closed.stream().sorted().limit(CLOSED_TOPIC_NAMES_MAX).forEach(row::addClosedTopicNames);
+        } else if (replica.isFenced() && replica.key().id().isMaster()) {
+            row.setClosedTopics(group.topicCount());
+        }
     }
 
     private static List<RowDigest> rows(List<StateAudit.Row> rows) {

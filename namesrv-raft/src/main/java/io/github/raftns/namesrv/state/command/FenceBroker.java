@@ -9,7 +9,7 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * Fences a hung broker: it stays registered, but sends move to other brokers until it shows that it is alive. If the
+ * Fences a hung broker: it stays registered, and the sends of unordered topics move until it is alive again. If the
  * broker is fenced already, the first fence keeps its time and cause. The outcome's count is 1 if the fence is new, and
  * 0 otherwise.
  *

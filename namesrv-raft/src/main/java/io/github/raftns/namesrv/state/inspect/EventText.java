@@ -56,7 +56,7 @@ public final class EventText {
                 replica(change) + " reported another zone, HA address, timeout, acting-master flag or filter server.";
             case BROKER_UNREGISTERED -> replica(change) + " unregistered." + lostTopics(change);
             case BROKER_EXPIRED -> replica(change) + " was removed" + because + "." + lostTopics(change);
-            case BROKER_FENCED -> replica(change) + " was fenced" + because + ".";
+            case BROKER_FENCED -> replica(change) + " was fenced" + because + "." + effectOfFence(change);
             case BROKER_UNFENCED ->
                 replica(change) + " is no longer fenced" + (reason.isEmpty() ? " because it registered" : because)
                         + ".";
@@ -91,6 +91,13 @@ public final class EventText {
     static String replica(BrokerName name, Event.Replica replica) {
         return (replica.id().isMaster() ? "The master" : "Slave " + replica.id()) + " of " + name + " at "
                 + replica.address();
+    }
+
+    /** The event does not store whether the master is merely silent. */
+    private static String effectOfFence(Event.Change change) {
+        return change.replica().id().isMaster()
+                ? " Unless it seems to be gone, routes close it for sending only for unordered topics."
+                : "";
     }
 
     private static String electedMaster(Event.Change change) {

@@ -206,7 +206,7 @@ final class Findings {
                 List.of(master.key().name()),
                 fenceOrigin(master),
                 fence(master) + " " + effectOfFence(master.key().name(), hasWritePermission),
-                SILENT_BROKER_ADVICE);
+                SILENT_BROKER_ADVICE + howToMoveSends(master.key().name(), hasWritePermission));
     }
 
     private String effectOfFence(BrokerName name, boolean hasWritePermission) {
@@ -216,9 +216,26 @@ final class Findings {
         if (!hasWritePermission) {
             return "It stays in the route without its write permission, and consumers wait for it.";
         }
+        if (facts.isUnordered()) {
+            return "It keeps its write permission, because no other writable master is left.";
+        }
         return facts.view.orderMark(topic).isPresent()
                 ? "It keeps its write permission, because the topic is ordered and its keys must not move. Sends to it fail."
-                : "It keeps its write permission, because no other writable master is left.";
+                : "It keeps its write permission, because the topic is not named as unordered. No key moves, and sends"
+                        + " to it fail.";
+    }
+
+    /** Returns the advice to let the topic's sends move, or an empty text if that is done or would change nothing. */
+    private String howToMoveSends(BrokerName name, boolean hasWritePermission) {
+        boolean wouldMove = hasWritePermission
+                && !facts.isUnordered()
+                && facts.view.orderMark(topic).isEmpty()
+                && facts.view.topic(name, topic).mapping() == null
+                && facts.view.brokersOf(topic).size() > 1;
+        return wouldMove
+                ? " If the topic's messages need no order, let its sends move to other brokers: ns topics"
+                        + " unordered --add=" + ShellText.quoted(topic.value())
+                : "";
     }
 
     /** @param master null unless it is fenced */

@@ -113,6 +113,7 @@ public final class TopicExplainer {
                 .setWritable(writable > 0)
                 .setReadable(readable > 0)
                 .setOrderMark(view.orderMark(topic).map(OrderMark::name).orElse(""))
+                .setUnordered(facts.isUnordered())
                 .setSummary(words.summary(route.size(), writable, readable))
                 .addAllRoute(route)
                 .addAllFindings(findings);
@@ -179,7 +180,7 @@ public final class TopicExplainer {
                 .problemOf(group.name())
                 .filter(problem -> !group.lacksMaster() || problem.kind() != GroupFinding.Kind.NO_MASTER)
                 .ifPresent(problem -> findings.add(words.ofGroup(group.name(), problem)));
-        if (!routed && view.lists(group.name(), topic)) {
+        if (!routed && view.lists(group.name())) {
             findings.add(words.zoneFiltered(group));
         }
         if (group.isMasked()) {

@@ -87,6 +87,12 @@ public final class TopicFacts {
         }
     }
 
+    /** Returns whether the topic's sends may move away from a hung master. */
+    boolean isUnordered() {
+        return view.configuration().unorderedTopics().includes(topic)
+                && view.orderMark(topic).isEmpty();
+    }
+
     private static boolean isMaster(Event.Replica replica) {
         return replica != null && replica.id().isMaster();
     }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerId;
@@ -52,12 +53,13 @@ final class TopicReports {
     }
 
     /**
-     * Returns whether a slave's topics are ignored because its master is merely silent. Below feature level 4, a leader
-     * of 0.5.0 or later gets the same result by leaving those topics out of the entry.
+     * Returns whether a slave's topics are ignored because its master is merely silent. Released logs must replay as
+     * they were applied, so the leader covers the other levels and slaves, by leaving those topics out of the entry.
      */
     private static boolean silentMasterKeepsTopics(Entry entry, GroupEdit group, ActingMaster ofSlave) {
-        return group.replica(BrokerId.MASTER)
-                        .filter(master -> master.keepsTopicsWhileSilent(ofSlave))
+        return ofSlave != ActingMaster.ENABLED
+                && group.replica(BrokerId.MASTER)
+                        .filter(ReplicaRecord::isFencedForSilence)
                         .isPresent()
                 && MembershipRows.read(entry.rows()).featureLevel() >= Membership.FOURTH_FEATURE_LEVEL;
     }

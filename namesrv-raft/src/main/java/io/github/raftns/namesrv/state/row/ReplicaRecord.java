@@ -89,11 +89,12 @@ public record ReplicaRecord(
     }
 
     /**
-     * Returns whether it is a merely silent master whose topics a slave with this flag must not change. Stock would still
-     * route to the master by its own table, and the slave's may be out of date or read-only.
+     * Returns whether no slave may act in its place yet: it is live, or it is merely silent and a master or a slave that
+     * may act as one. Stock waits for the end of its lease too. Two replicas that act at once both deliver the scheduled
+     * messages.
      */
-    public boolean keepsTopicsWhileSilent(ActingMaster ofSlave) {
-        return key.id().isMaster() && isFencedForSilence() && ofSlave != ActingMaster.ENABLED;
+    public boolean keepsItsRole() {
+        return !isFenced() || (isFencedForSilence() && (key.id().isMaster() || actingMaster == ActingMaster.ENABLED));
     }
 
     /** Returns a copy with this fence, or without a fence if it is null. */

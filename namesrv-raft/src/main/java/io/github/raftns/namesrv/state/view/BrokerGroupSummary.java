@@ -61,10 +61,6 @@ record BrokerGroupSummary(
                 Collections.unmodifiableSortedMap(filterServers));
     }
 
-    boolean hasMasterOrActingMaster() {
-        return group.hasMaster() || group.actingMaster();
-    }
-
     /** Whether producers can send to its master, for a topic with these settings. */
     boolean isWritable(TopicConfig topic) {
         return group.hasMaster()

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,16 @@ public final class Configuration {
     public static final String MEMBER_GROUP_TOPIC_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
 
     static final Configuration EMPTY = new Configuration(
-            Collections.emptySortedMap(), OuterAddresses.NONE, ClusterSettings.DEFAULT, Membership.NONE, 0);
+            Collections.emptySortedMap(),
+            OuterAddresses.NONE,
+            UnorderedTopics.NONE,
+            ClusterSettings.DEFAULT,
+            Membership.NONE,
+            0);
 
     private final SortedMap<KvNamespace, KvItems> namespaces;
     private final OuterAddresses outerAddresses;
+    private final UnorderedTopics unorderedTopics;
     private final ClusterSettings settings;
     private final Membership membership;
     private final long weightBytes;
@@ -42,11 +49,13 @@ public final class Configuration {
     private Configuration(
             SortedMap<KvNamespace, KvItems> namespaces,
             OuterAddresses outerAddresses,
+            UnorderedTopics unorderedTopics,
             ClusterSettings settings,
             Membership membership,
             long weightBytes) {
         this.namespaces = Collections.unmodifiableSortedMap(namespaces);
         this.outerAddresses = outerAddresses;
+        this.unorderedTopics = unorderedTopics;
         this.settings = settings;
         this.membership = membership;
         this.weightBytes = weightBytes;
@@ -88,12 +97,17 @@ public final class Configuration {
         return addresses == AddressView.OUTER ? outerAddresses : OuterAddresses.NONE;
     }
 
+    public UnorderedTopics unorderedTopics() {
+        return unorderedTopics;
+    }
+
     RouteOptions routeOptions(TopicName topic) {
         SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
         KvValue order = items == null ? null : items.get(topic.value());
         return new RouteOptions(
                 settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE) ? order : null,
                 order != null,
+                unorderedTopics.includes(topic),
                 settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic),
                 settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER));
     }
@@ -107,6 +121,7 @@ public final class Configuration {
     boolean sameRouteOptions(Configuration other) {
         return settings.equals(other.settings)
                 && outerAddresses == other.outerAddresses
+                && unorderedTopics == other.unorderedTopics
                 && Objects.equals(items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG));
     }
 
@@ -135,7 +150,10 @@ public final class Configuration {
         } else if (!changedMappings.isEmpty()) {
             outer = withChanges(changed.get(OuterAddressMapping.NAMESPACE), changedMappings);
         }
-        return new Configuration(more, outer, switches, members, weightBytes + weightChange);
+        UnorderedTopics unordered = changed.containsKey(UnorderedTopics.NAMESPACE)
+                ? new UnorderedTopics(changed.get(UnorderedTopics.NAMESPACE).keySet())
+                : unorderedTopics;
+        return new Configuration(more, outer, unordered, switches, members, weightBytes + weightChange);
     }
 
     private OuterAddresses withChanges(Map<String, KvValue> items, Set<String> changedKeys) {

@@ -88,8 +88,8 @@ public final class GroupView {
 
     /**
      * Whether this broker's topics would count for the name once it has registered. The master's do. So do those of the
-     * slave with the smallest live id, unless its release predates acting masters, or a silent master
-     * {@linkplain ReplicaRecord#keepsTopicsWhileSilent keeps them}.
+     * slave with the smallest id that {@linkplain ReplicaRecord#keepsItsRole keeps its role}, unless its release
+     * predates acting masters.
      */
     public boolean takesTopicsFrom(BrokerIdentity broker, ActingMaster actingMaster) {
         if (broker.id().isMaster()) {
@@ -97,7 +97,7 @@ public final class GroupView {
         }
         return actingMaster != ActingMaster.UNSAID
                 && replicas.values().stream()
-                        .filter(replica -> !replica.isFenced() || replica.keepsTopicsWhileSilent(actingMaster))
+                        .filter(ReplicaRecord::keepsItsRole)
                         .filter(replica -> !replica.address().equals(broker.address()))
                         .noneMatch(replica -> replica.key().id().compareTo(broker.id()) < 0);
     }
@@ -122,6 +122,13 @@ public final class GroupView {
         return summary == null
                 ? null
                 : replicaByAddress(summary.group().addresses().get(BrokerId.MASTER));
+    }
+
+    /** Returns the merely silent replica that routes show as the master, or null. */
+    public ReplicaRecord silentMaster() {
+        return listed != null && listed.masterSilent()
+                ? replicaByAddress(listed.group().addresses().get(BrokerId.MASTER))
+                : null;
     }
 
     /** Whether only slaves of the name are live. */
@@ -162,15 +169,17 @@ public final class GroupView {
         return weight;
     }
 
-    /** Returns the live replicas, or null if there are none. The group's own brokers are told only of these. */
+    /** Returns the live replicas, or null if there are none. */
     BrokerGroupSummary summary() {
         return summary;
     }
 
     /**
-     * Returns what routes and cluster information show, or null if they omit the name. That is the {@link #summary}
-     * plus a merely silent master that nothing has replaced. If no replica is live, it also has the merely silent
-     * slaves. A queue must not vanish from a route, because consumers then lose their offsets in it.
+     * Returns what routes, cluster information and the group's own brokers are shown, or null if they omit the name.
+     * That is the {@link #summary} and, without a live master, the merely silent replicas that
+     * {@linkplain ReplicaRecord#keepsItsRole keep their roles}, except a master that an election has replaced. If no
+     * replica is live, it has all merely silent slaves. A queue must not vanish from a route, because consumers then
+     * lose their offsets in it.
      */
     BrokerGroupSummary listed() {
         return listed;

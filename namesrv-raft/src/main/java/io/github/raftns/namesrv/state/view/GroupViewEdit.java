@@ -131,22 +131,21 @@ final class GroupViewEdit {
         SortedMap<BrokerId, ReplicaRecord> frozen = Collections.unmodifiableSortedMap(replicas);
         SortedMap<BrokerId, ReplicaRecord> shown = liveReplicas(failover.routedMaster());
         BrokerGroupSummary summary = summarize(shown, before == null ? null : before.summary());
-        if (summary == null || !summary.hasMasterOrActingMaster()) {
+        if (summary == null || !summary.group().hasMaster()) {
             addSilentReplicas(shown, failover);
         }
         BrokerGroupSummary listed = summarize(shown, before == null ? null : before.listed());
         return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary, listed);
     }
 
-    /** Adds a merely silent master to the live replicas, and the merely silent slaves if none is live. */
+    /** Adds the merely silent master, and the merely silent slaves that may act for it, or all if none is live. */
     private void addSilentReplicas(SortedMap<BrokerId, ReplicaRecord> shown, FailoverGroup failover) {
-        if (shown.isEmpty()) {
-            replicas.forEach((id, replica) -> {
-                if (!id.isMaster() && replica.isFencedForSilence()) {
-                    shown.put(id, replica);
-                }
-            });
-        }
+        boolean noneIsLive = shown.isEmpty();
+        replicas.forEach((id, replica) -> {
+            if (!id.isMaster() && replica.isFencedForSilence() && (noneIsLive || replica.keepsItsRole())) {
+                shown.putIfAbsent(id, replica);
+            }
+        });
         latestMaster(failover).filter(ReplicaRecord::isFencedForSilence).ifPresent(master -> {
             shown.values().remove(master); // an elected master may still be registered under a slave's id
             shown.put(BrokerId.MASTER, master);

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -26,8 +25,9 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>A broker name counts when it has the topic and a replica that is {@linkplain GroupView#listed listed}.
- *   <li>A merely silent master loses only its write permission. It keeps that too if the topic has an
- *       {@link OrderMark}, or if the route, or its part in the client's zone, has no live writable master.
+ *   <li>A merely silent master stays as it was, since any change would move keys to other queues. It loses its write
+ *       permission only if the topic is named as unordered and has no {@link OrderMark}, and the route, or its part in
+ *       the client's zone, has a live writable master.
  *   <li>Broker names come sorted, or in the {@link StockQueueOrder} where the {@link RouteOptions} say so.
  *   <li>The permission is the reported one. It loses the write bit if the group is wiped or drained, or has an acting
  *       master in place of its master.
@@ -51,8 +51,7 @@ final class RouteAssembly {
             RouteOptions options,
             boolean ordered,
             String zone) {
-        Predicate<BrokerGroupSummary> shown = summary -> zone == null || summary.servesZone(zone, options);
-        boolean fenceTakesWrite = !ordered && hasWritableMaster(reports, summaries, shown);
+        boolean fenceTakesWrite = fenceTakesWrite(reports, summaries, options, ordered, zone);
         List<RouteGroup> groups = new ArrayList<>(summaries.length);
         List<RouteQueues> queues = new ArrayList<>(summaries.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
@@ -69,7 +68,7 @@ final class RouteAssembly {
                         reported.mapping(),
                         (one, other) -> other.epoch() > one.epoch() ? other : one);
             }
-            if (shown.test(summary)) {
+            if (isShown(summary, options, zone)) {
                 groups.add(summary.shown(options));
                 boolean clearsWrite = summary.clearsWrite() || (fenceTakesWrite && summary.masterSilent());
                 queues.add(queues(reports.get(i).broker(), reported.config(), clearsWrite));
@@ -95,12 +94,24 @@ final class RouteAssembly {
                         .min(Comparator.naturalOrder());
     }
 
-    private static boolean hasWritableMaster(
-            List<TopicReport> reports, BrokerGroupSummary[] summaries, Predicate<BrokerGroupSummary> shown) {
-        return IntStream.range(0, summaries.length)
-                .anyMatch(i -> summaries[i] != null
-                        && summaries[i].isWritable(reports.get(i).topic().config())
-                        && shown.test(summaries[i]));
+    /** Returns whether the merely silent masters of this {@link #route} lose their write permission. */
+    static boolean fenceTakesWrite(
+            List<TopicReport> reports,
+            BrokerGroupSummary[] summaries,
+            RouteOptions options,
+            boolean ordered,
+            String zone) {
+        return options.unordered()
+                && !ordered
+                && IntStream.range(0, summaries.length)
+                        .anyMatch(i -> summaries[i] != null
+                                && summaries[i].isWritable(
+                                        reports.get(i).topic().config())
+                                && isShown(summaries[i], options, zone));
+    }
+
+    private static boolean isShown(BrokerGroupSummary summary, RouteOptions options, String zone) {
+        return zone == null || summary.servesZone(zone, options);
     }
 
     private static RouteQueues queues(BrokerName broker, TopicConfig settings, boolean clearsWrite) {

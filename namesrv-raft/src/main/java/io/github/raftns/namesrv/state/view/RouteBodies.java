@@ -62,9 +62,8 @@ final class RouteBodies {
     RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view, AddressView addresses) {
         this.addresses = addresses;
         this.reports = reports;
-        this.summaries = reports.stream()
-                .map(report -> view.listed(report.broker(), topic))
-                .toArray(BrokerGroupSummary[]::new);
+        this.summaries =
+                reports.stream().map(report -> view.listed(report.broker())).toArray(BrokerGroupSummary[]::new);
         this.options = view.configuration().routeOptions(topic);
         this.orderMark = RouteAssembly.orderMark(reports, options);
         this.basis = view.routeBasis();
@@ -116,6 +115,11 @@ final class RouteBodies {
         return orderMark;
     }
 
+    /** Returns whether the merely silent masters of the whole route lose their write permission. */
+    boolean fenceTakesWrite() {
+        return RouteAssembly.fenceTakesWrite(reports, summaries, options, orderMark.isPresent(), null);
+    }
+
     AddressView addresses() {
         return addresses;
     }
@@ -140,7 +144,7 @@ final class RouteBodies {
             return false;
         }
         for (int i = 0; i < summaries.length; i++) {
-            if (summaries[i] != view.listed(reports.get(i).broker(), topic)) {
+            if (summaries[i] != view.listed(reports.get(i).broker())) {
                 return false;
             }
         }

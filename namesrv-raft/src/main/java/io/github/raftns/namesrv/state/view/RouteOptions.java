@@ -7,7 +7,9 @@ import io.github.raftns.rpc.model.KvValue;
  *
  * @param order the topic's item of the order configuration, null when there is none or it is not shown
  * @param hasOrderItem the topic has such an item, shown or not
+ * @param unordered an operator has named the topic as unordered
  * @param actingMaster an acting master is shown under id 0
  * @param stockQueueOrder broker names come in stock's order, and not sorted
  */
-record RouteOptions(KvValue order, boolean hasOrderItem, boolean actingMaster, boolean stockQueueOrder) {}
+record RouteOptions(
+        KvValue order, boolean hasOrderItem, boolean unordered, boolean actingMaster, boolean stockQueueOrder) {}

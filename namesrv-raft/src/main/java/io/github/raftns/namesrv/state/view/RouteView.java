@@ -20,11 +20,13 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.OrderMark;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -218,9 +220,12 @@ public final class RouteView {
         return topicList.isEncoded();
     }
 
-    /** Returns the addresses of the live replicas of a broker name, by id; none if the name is unknown. */
+    /**
+     * Returns the addresses of the {@linkplain GroupView#listed listed} replicas of a broker name, by id; none if the
+     * name is unknown. A slave acts for its master as soon as that is missing here.
+     */
     public SortedMap<BrokerId, BrokerAddress> memberGroup(BrokerName name) {
-        BrokerGroupSummary summary = summary(name);
+        BrokerGroupSummary summary = listed(name);
         return summary == null ? Collections.emptySortedMap() : summary.group().addresses();
     }
 
@@ -230,13 +235,45 @@ public final class RouteView {
         return bodies == null ? Optional.empty() : bodies.orderMark();
     }
 
+    /**
+     * Returns the topics for which the fence of this name's merely silent master takes the write permission.
+     * Static topics do not count, because their producers ignore permissions. It walks over the name's topics.
+     */
+    public Stream<TopicName> topicsClosedByFence(GroupView group) {
+        UnorderedTopics unordered = configuration.unorderedTopics();
+        if (unordered.isEmpty() || group.silentMaster() == null || group.isMasked()) {
+            return Stream.empty();
+        }
+        return group.topics().stream()
+                .filter(topic -> topic.mapping() == null
+                        && topic.config().permission().isWritable()
+                        && topic.config().writeQueues() > 0)
+                .map(ReportedTopic::name)
+                .filter(unordered::includes)
+                .filter(topic -> topics.bucketOf(topic)
+                        .route(topic, this, AddressView.REGISTERED)
+                        .fenceTakesWrite());
+    }
+
+    /**
+     * Returns the registration without its topics if they do not {@linkplain GroupView#takesTopicsFrom count}. The state
+     * machine would take those of a slave that may act for a merely silent master, so no entry may have them.
+     */
+    public Registration withoutIgnoredTopics(Registration registration) {
+        GroupView group = groups.get(registration.broker().name());
+        TopicTable table = registration.table();
+        return group == null || group.takesTopicsFrom(registration.broker(), registration.actingMaster())
+                ? registration
+                : registration.withTable(new TopicTable(table.version(), TopicSet.EMPTY, table.filterServers()));
+    }
+
     public boolean hasRoute(TopicName topic) {
-        return topics.bucketOf(topic).has(topic, name -> lists(name, topic));
+        return topics.bucketOf(topic).has(topic, this::lists);
     }
 
     /** Whether the whole route of a topic lists this broker name, provided that the name has the topic. */
-    public boolean lists(BrokerName name, TopicName topic) {
-        return listed(name, topic) != null;
+    public boolean lists(BrokerName name) {
+        return listed(name) != null;
     }
 
     /** All topics that have a route, in no particular order. Walks over all topics. */
@@ -244,14 +281,13 @@ public final class RouteView {
         return routedTopics(any -> true).map(ReportedTopic::name).toList();
     }
 
-    /** Returns the routed topics of the selected groups. A member group topic is routed only with a live replica. */
+    /** Returns the routed topics of the selected groups. */
     Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
         Set<BrokerName> names = groups.values().stream()
                 .filter(group -> group.listed() != null && selected.test(group.listed()))
                 .map(GroupView::name)
                 .collect(Collectors.toSet());
-        return topics.topics(names::contains)
-                .filter(topic -> !Configuration.isMemberGroupTopic(topic.name()) || hasRoute(topic.name()));
+        return topics.topics(names::contains);
     }
 
     /** Every topic that a broker name has, with or without a route, in no particular order. */
@@ -335,6 +371,12 @@ public final class RouteView {
     public ReplicaRecord replicaByAddress(BrokerName name, BrokerAddress address) {
         GroupView group = groups.get(name);
         return group == null ? null : group.replicaByAddress(address);
+    }
+
+    /** Returns whether a restart of this broker would end a wipe. */
+    public boolean isWipedMaster(BrokerKey key) {
+        GroupView group = groups.get(key.name());
+        return key.id().isMaster() && group != null && group.isWiped();
     }
 
     /** Registered brokers, masters and slaves, fenced ones included. */
@@ -454,22 +496,10 @@ public final class RouteView {
         return bare::forEachRow;
     }
 
-    /** Null when the group has no live replica. */
-    private BrokerGroupSummary summary(BrokerName name) {
+    /** Returns the group's {@link GroupView#listed}, or null. */
+    BrokerGroupSummary listed(BrokerName name) {
         GroupView group = groups.get(name);
-        return group == null ? null : group.summary();
-    }
-
-    /**
-     * Returns the group's {@link GroupView#listed} for this topic, or null. A slave that looks up its own group must
-     * not find a silent master there, or it would never act for it.
-     */
-    BrokerGroupSummary listed(BrokerName name, TopicName topic) {
-        GroupView group = groups.get(name);
-        if (group == null) {
-            return null;
-        }
-        return Configuration.isMemberGroupTopic(topic) ? group.summary() : group.listed();
+        return group == null ? null : group.listed();
     }
 
     RouteBasis routeBasis() {

@@ -14,6 +14,7 @@ import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class TouchedTopics {
     private final Set<TopicName> topics = new LinkedHashSet<>();
     private final Set<BrokerName> groups = new HashSet<>();
     private final Set<List<TopicChunk>> compared = new HashSet<>(); // many broker names make the same change
+    private boolean unorderedTopicsChanged;
 
     private TouchedTopics(RouteView before) {
         this.before = before;
@@ -49,6 +51,12 @@ public final class TouchedTopics {
     public static Set<TopicName> between(RouteView before, List<RouteChange> changes, RouteView after) {
         TouchedTopics touched = new TouchedTopics(before);
         changes.forEach(touched::add);
+        if (touched.unorderedTopicsChanged) {
+            // A group whose master fell silent within these changes was touched by that fence.
+            before.groupMap().keySet().stream()
+                    .filter(touched::hadSilentReplica)
+                    .forEach(touched.groups::add);
+        }
         // The topics of a new group are touched already, since these changes added them. Skipping such groups saves a
         // walk over all topics while hundreds of brokers register.
         touched.groups.removeIf(name -> before.group(name) == null);
@@ -159,6 +167,8 @@ public final class TouchedTopics {
     private void touch(KvKey item) {
         if (item.namespace().equals(KvNamespace.ORDER_TOPIC_CONFIG)) {
             topics.add(new TopicName(item.key()));
+        } else if (item.namespace().equals(UnorderedTopics.NAMESPACE)) {
+            unorderedTopicsChanged = true;
         } else if (item.namespace().equals(OuterAddressMapping.NAMESPACE)) {
             touch(item, before.configuration().addresses(AddressView.OUTER));
         }

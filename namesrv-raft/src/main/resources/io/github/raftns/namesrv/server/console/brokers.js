@@ -29,7 +29,7 @@ import {
 export const STATES = {
   live: "In the routes, and not suspected",
   suspect: "Still in the routes, but the leader doubts that it is alive",
-  fenced: "Registered, but sends go to other brokers where the topic allows it",
+  fenced: "Registered, but silent. A hung master is closed for sending only for unordered topics",
   "no-master": "Its broker name has no live master",
   drained: "Not writable until it is undrained",
   wiped: "Not writable until the permission is restored or the master restarts",
@@ -192,7 +192,7 @@ function unregistered({ replica }) {
 function state({ states, broker, mask }) {
   return [
     states.map((each) => badge(toneOf(each), label(each), verbatim(`${each}: ${t(STATES[each])}`))),
-    broker?.fenced && fence(broker),
+    broker?.fenced && [fence(broker), closedTopics(broker)],
     mask && detail(phrase(mask.drained ? "Drained {0}" : "Write permission wiped {0}", ago(mask.sinceMillis))),
     broker && states.includes("suspect") && detail(inEnglish(broker.notes)),
   ];
@@ -204,6 +204,13 @@ function fence({ fencedSinceMillis, fenceCause, fenceReason }) {
   const since = phrase("Fenced {0}: ", ago(fencedSinceMillis));
   const reason = fenceReason !== "" && inEnglish(fenceReason);
   return isChinese() ? [detail(since, cause), detail(reason)] : detail(since, reason || cause);
+}
+
+/** @param {Broker} broker its closedTopics is a number only for a master */
+function closedTopics({ closedTopics: closed, closedTopicNames, topics }) {
+  const names = closedTopicNames.map((each) => [" ", name(each)]);
+  const more = names.length > 0 && names.length < (closed ?? 0) && " …";
+  return closed !== null && detail(t("The fence closes it for {0} of its {1} topics", closed, topics), names, more);
 }
 
 /**

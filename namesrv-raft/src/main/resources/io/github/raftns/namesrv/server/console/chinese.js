@@ -67,8 +67,8 @@ export const TEXTS = {
   // brokers.js
   "In the routes, and not suspected": "在路由中，且没有故障迹象",
   "Still in the routes, but the leader doubts that it is alive": "仍在路由中，但 Leader 怀疑它已发生故障",
-  "Registered, but sends go to other brokers where the topic allows it":
-    "仍处于注册状态，但只要 Topic 允许，消息就会发往其他 Broker",
+  "Registered, but silent. A hung master is closed for sending only for unordered topics":
+    "仍处于注册状态，但已失去联系。卡死的 Master 只对无序 Topic 禁写",
   "Its broker name has no live master": "该 Broker 组没有存活的 Master",
   "Not writable until it is undrained": "取消禁写之前不可写",
   "Not writable until the permission is restored or the master restarts": "恢复写权限或 Master 重启之前不可写",
@@ -93,6 +93,8 @@ export const TEXTS = {
   "it is silent": "没有响应",
   "it seems to be gone": "疑似已停止运行",
   "ordered ({0})": "顺序 Topic（{0}）",
+  unordered: "无序 Topic",
+  "The fence closes it for {0} of its {1} topics": "隔离使它对 {1} 个 Topic 中的 {0} 个禁写",
   "Fenced {0}: ": "{0}被隔离：",
   "Skipped {0}: {1}": "已跳过 {0}：{1}",
   "Outer address {0}": "外部地址 {0}",
@@ -340,7 +342,7 @@ export const LABELS = {
 /** @type {Record<string, string | undefined>} Explains each code. The text must fit every sentence sent with it. */
 export const MEANINGS = {
   // brokers
-  fenced: "该 Broker 因失去联系而被隔离。请检查它是否卡死、已停止或网络不通。",
+  fenced: "该 Broker 因失去联系而被隔离。卡死的 Master 只对无序 Topic 禁写。请检查它是否卡死、已停止或网络不通。",
   "no-master": "该 Broker 组没有存活的 Master，无法写入消息。把未同步的 Slave 提升为 Master 会丢失消息。",
   drained: "该 Broker 组已禁写，在路由中没有写权限，可用“ns undrain”恢复。按顺序消息配置发送的生产者不受禁写限制。",
   wiped: "该 Broker 组的写权限已被清除，重启 Master 或执行“ns undrain”即可恢复。按顺序消息配置发送的生产者不受此限制。",
@@ -380,7 +382,7 @@ export const MEANINGS = {
   "broker-changed": "Broker 上报的可用区、主从复制地址、超时时间、代理 Master 标志或过滤服务器有变化。",
   "broker-unregistered": "Broker 主动注销。",
   "broker-expired": "故障检测移除了该 Broker。",
-  "broker-fenced": "Broker 因失去联系而被隔离。",
+  "broker-fenced": "Broker 因失去联系而被隔离。卡死的 Master 只对无序 Topic 禁写。",
   "broker-unfenced": "Broker 已恢复联系，隔离已解除。",
   "topics-changed": "新增或修改了 Topic。",
   "topics-dropped": "移除了该 Broker 不再上报的 Topic。",

@@ -67,6 +67,8 @@ export interface Broker {
   fencedSinceMillis: number;
   fenceCause: string;
   fenceReason: string;
+  closedTopics: number | null;
+  closedTopicNames: string[];
   noFenceReason: string;
   notes: string;
   skippedTopics: { name: string; reason: string }[];
@@ -210,6 +212,7 @@ export interface ExplainReply extends Source {
     findings: Finding[];
     nearNames: string[];
     orderMark: string;
+    unordered: boolean;
   };
 }
 

@@ -118,7 +118,7 @@ function topicLinks({ matches, rows }) {
 
 /** @param {ExplainReply} reply */
 export function explanation(reply) {
-  const { topic, zone, hasRoute, readable, writable, summary, route, findings, nearNames, orderMark } =
+  const { topic, zone, hasRoute, readable, writable, summary, route, findings, nearNames, orderMark, unordered } =
     reply.explanation;
   const near = nearNames.map((each) => name(each, linkWith({ topic: each })));
   return [
@@ -132,6 +132,7 @@ export function explanation(reply) {
         {},
         hasRoute ? abilities(writable, readable) : badge("bad", t("no route")),
         orderMark !== "" && badge("good", t("ordered ({0})", orderMark)),
+        unordered && badge("good", t("unordered")),
         zone !== "" && html("span.muted", {}, phrase("for a client in zone {0}", name(zone))),
       ),
       html("div", {}, explained(hasRoute ? routeCode(writable, readable) : "no-route", summary)),

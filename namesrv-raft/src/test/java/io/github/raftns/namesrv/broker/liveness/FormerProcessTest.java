@@ -75,6 +75,28 @@ class FormerProcessTest {
         assertThat(hasEnded()).isFalse();
     }
 
+    @Test
+    void anAddressThatAnswersEverSinceTheCloseShowsAMereReconnect() {
+        channel.close();
+        world.pass(20_000);
+
+        assertThat(hasEnded(RestartCheck.UNLESS_PROBES_SUCCEEDED)).isFalse();
+    }
+
+    @Test
+    void withoutACloseOrAnOlderConnectionTheLeaderCannotTell() {
+        assertThat(hasEnded(RestartCheck.UNLESS_PROBES_SUCCEEDED)).isTrue();
+    }
+
+    @Test
+    void aProbeThatFailsLongAfterTheCloseMayHaveMetARestart() {
+        channel.close();
+        world.pass(5_000);
+        failsFor(ProbeResult.SILENT, 5_000);
+
+        assertThat(hasEnded(RestartCheck.UNLESS_PROBES_SUCCEEDED)).isTrue();
+    }
+
     private void failsFor(ProbeResult result, long millis) {
         world.behaves("a", result);
         world.pass(millis);
@@ -83,7 +105,11 @@ class FormerProcessTest {
     }
 
     private boolean hasEnded() {
-        CompletionStage<Optional<Boolean>> ended = world.service.hasProcessEnded(A, false);
+        return hasEnded(RestartCheck.IF_PROBES_FAILED);
+    }
+
+    private boolean hasEnded(RestartCheck check) {
+        CompletionStage<Optional<Boolean>> ended = world.service.hasProcessEnded(A, check);
         world.pass(100);
         return ended.toCompletableFuture().getNow(Optional.empty()).orElseThrow();
     }

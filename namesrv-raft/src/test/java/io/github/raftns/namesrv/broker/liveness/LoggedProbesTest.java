@@ -131,7 +131,7 @@ class LoggedProbesTest {
         world.behaves("a", answer);
         world.pass(3_000);
 
-        CompletionStage<Optional<Boolean>> ended = world.service.hasProcessEnded(A, false);
+        CompletionStage<Optional<Boolean>> ended = world.service.hasProcessEnded(A, RestartCheck.IF_PROBES_FAILED);
         world.pass(1_000);
 
         assertThat(world.isRegistered("a")).isTrue();

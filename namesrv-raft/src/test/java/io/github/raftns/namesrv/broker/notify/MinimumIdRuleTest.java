@@ -188,7 +188,17 @@ class MinimumIdRuleTest {
     }
 
     @Test
-    void aFenceIsToldAsALeavingAndItsLiftingAsAComing() {
+    void theSlavesAreToldOfAHungMasterOnlyWhenItsLeaseEnds() {
+        applied(comes(broker(0)), comes(broker(1)));
+
+        assertThat(applied(fences(broker(0), FenceCause.MERELY_SILENT))).isEmpty();
+        assertThat(applied(unfences(broker(0)))).isEmpty();
+        assertThat(applied(fences(broker(0), FenceCause.MERELY_SILENT))).isEmpty();
+        assertThat(applied(expires(broker(0)))).containsExactly("1=b-1:10911 offline=b-0:10911 to [b-1:10911]");
+    }
+
+    @Test
+    void theFenceOfABrokerThatSeemsGoneIsToldAsALeavingAndItsLiftingAsAComing() {
         applied(comes(broker(0)), comes(broker(1)), comes(broker(2)));
         String left = "1=b-1:10911 offline=b-0:10911 to [b-1:10911, b-2:10911]";
         String came = "0=b-0:10911 ha=b-0:10912 to [b-1:10911, b-2:10911]";
@@ -243,8 +253,12 @@ class MinimumIdRuleTest {
     }
 
     private Command fences(Brokers broker) {
+        return fences(broker, FenceCause.SEEMS_GONE);
+    }
+
+    private Command fences(Brokers broker, FenceCause cause) {
         ReplicaRecord replica = replica(broker);
-        return new FenceBroker(replica.key(), replica.epoch(), TERM, FenceCause.MERELY_SILENT, 1);
+        return new FenceBroker(replica.key(), replica.epoch(), TERM, cause, 1);
     }
 
     private Command unfences(Brokers broker) {

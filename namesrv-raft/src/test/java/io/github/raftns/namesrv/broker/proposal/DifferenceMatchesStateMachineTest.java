@@ -145,10 +145,10 @@ class DifferenceMatchesStateMachineTest {
                 .join();
     }
 
-    /** Returns the entry with the whole table, and with the leader's decision on whether the process is new. */
+    /** Returns the entry with the whole table if it counts, and with the leader's decision on whether the process is new. */
     private RegisterBroker whole(Brokers broker) {
         RouteView view = byTables.views().view();
-        Registration registration = broker.registration();
+        Registration registration = view.withoutIgnoredTopics(broker.registration());
         LogIndex index = view.at().index();
         RegistrationFacts facts = new RegistrationFacts(
                 new RegistrationFacts.ReceivedRegistration(registration, null, Epoch.NONE, Arrival.USUAL, index, 0),

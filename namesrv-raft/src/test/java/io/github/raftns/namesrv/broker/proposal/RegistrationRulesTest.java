@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.proposal;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.ReceivedRegistration;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.AskAboutFormerProcess;
@@ -58,11 +59,11 @@ class RegistrationRulesTest {
     void onANewConnectionAVersionThatWentBackIsASignOfARestart() {
         arrival = NEW_CONNECTION;
 
-        assertThat(decide(STORED)).isEqualTo(new AskAboutFormerProcess(false));
-        assertThat(decide(OLDER)).isEqualTo(new AskAboutFormerProcess(true));
+        assertThat(decide(STORED)).isEqualTo(new AskAboutFormerProcess(RestartCheck.IF_PROBES_FAILED));
+        assertThat(decide(OLDER)).isEqualTo(new AskAboutFormerProcess(RestartCheck.ALWAYS));
         assertThat(decide(STORED.versioned(new DataVersion(1, 3_000, 0))))
                 .as("a wiped store")
-                .isEqualTo(new AskAboutFormerProcess(true));
+                .isEqualTo(new AskAboutFormerProcess(RestartCheck.ALWAYS));
     }
 
     @Test

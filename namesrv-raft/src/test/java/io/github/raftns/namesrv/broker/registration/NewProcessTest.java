@@ -24,7 +24,9 @@ import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.Extensions;
+import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
@@ -71,15 +73,45 @@ class NewProcessTest {
     }
 
     @Test
-    void aBrokerThatOnlyReconnectsKeepsItsEpochAndTheWipe() {
+    void aBrokerThatOnlyReconnectsKeepsItsEpoch() {
+        node.log.append(new ChangePermission(B, true, 0));
         Epoch epoch = master().epoch();
         close(old);
 
         registers(fresh, MASTER, MASTER.versioned(41));
 
         assertThat(master().epoch()).isEqualTo(epoch);
-        assertThat(isWiped()).isTrue();
         assertThat(node.forwarder.inquired()).isEmpty();
+    }
+
+    @Test
+    void aSecondConnectionOfTheSameProcessKeepsTheWipe() {
+        registers(fresh, MASTER);
+
+        assertThat(isWiped()).isTrue();
+    }
+
+    @Test
+    void aWipeEndsIfNothingShowsThatTheSameProcessIsBack() {
+        close(old);
+
+        registers(fresh, MASTER);
+
+        assertThat(isWiped()).isFalse();
+    }
+
+    @Test
+    void aHeartbeatOnTheNewConnectionDoesNotShowIt() {
+        close(old);
+        node.router.handle(new RecordedCall(
+                new RequestHeader(0, 479, 1, true, HeaderForm.JSON, null),
+                new QueryDataVersionRequest(MASTER.identity(), MASTER.version()),
+                fresh));
+        node.time.advance(Duration.ZERO);
+
+        registers(fresh, MASTER);
+
+        assertThat(isWiped()).isFalse();
     }
 
     @Test
@@ -165,9 +197,9 @@ class NewProcessTest {
 
     @Test
     void aBrokerThatQueriesOnANewConnectionIsAskedForItsTableAndKeepsTheWipe() {
-        close(old);
         assertThat(isChanged(MASTER)).isTrue();
         registers(fresh, MASTER);
+        close(old);
         expire();
 
         registers(fresh, MASTER);

@@ -57,8 +57,8 @@ class VersionQueryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ENABLED, true", "DISABLED, false"})
-    void onlyASlaveThatActsForASilentMasterChangesItsTopics(ActingMaster acting, boolean changes) {
+    @CsvSource({"ENABLED", "DISABLED"})
+    void noSlaveChangesTheTopicsOfASilentMaster(ActingMaster acting) {
         Brokers slave = broker("b", 1).acting(acting).with(List.of(Brokers.topic("kept", 1)));
         server.register(OLD, slave);
         assertThat(server.asksForTable(OLD)).isFalse();
@@ -68,9 +68,8 @@ class VersionQueryTest {
         node.log.append(new FenceBroker(master.key(), master.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0));
         server.register(slave);
         node.log.append(new UnfenceBroker(master.key(), master.epoch(), node.log.term()));
-        assertThat(server.view().topicsOf(RegisteringNode.B).toList().contains(Brokers.topic("kept", 1)))
-                .isEqualTo(changes);
-        assertThat(server.asksForTable(OLD)).isEqualTo(changes);
+        assertThat(server.view().topicsOf(RegisteringNode.B).toList()).doesNotContain(Brokers.topic("kept", 1));
+        assertThat(server.asksForTable(OLD)).isFalse();
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.server.PeerAnswer;
 import io.github.raftns.testkit.Group;
 import java.time.Duration;
@@ -165,7 +166,9 @@ class WatchersLearnTheTruthTest {
                 return new ChangePermission(new BrokerName(name), random.nextBoolean(), 0);
             case 5:
                 return new PutKv(
-                        new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, pick(random, TOPICS)),
+                        new KvKey(
+                                pick(random, List.of(KvNamespace.ORDER_TOPIC_CONFIG, UnorderedTopics.NAMESPACE)),
+                                pick(random, TOPICS)),
                         new KvValue(name + ":" + random.nextInt(4)));
             case 6:
                 return WatchedNode.setting(

@@ -9,12 +9,16 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverReply;
@@ -148,10 +152,13 @@ enum FailoverBug {
             "1,PLAIN_PAIR,MASTER_ALONE,busy,DROPPED,NODE_PAUSES,8000,MASTER_KILLED",
             commands(command -> command instanceof FenceBroker ? new MarkState() : command)),
 
+    /** In place of each unfence, all topics are named as unordered, since no other route would show the fence. */
     FENCE_IS_NEVER_LIFTED(
             Kind.LIVE_BROKER_NOT_ROUTED,
             "1,PLAIN_PAIR,MASTER_ALONE,busy,DIRECT,MASTER_HANGS,0,SLAVE_LAGS",
-            commands(command -> command instanceof UnfenceBroker ? new MarkState() : command));
+            commands(command -> command instanceof UnfenceBroker
+                    ? new PutKv(new KvKey(UnorderedTopics.NAMESPACE, "*"), new KvValue(""))
+                    : command));
 
     /** The kind of finding that it must cause. */
     final Kind kind;

@@ -51,7 +51,8 @@ class EventSearchTest {
                         "broker-changed: The master of a at a-0:10911 reported another zone, HA address, timeout,"
                                 + " acting-master flag or filter server.",
                         "topics-changed: Added or changed topic Payments on a.",
-                        "broker-fenced: The master of a at a-0:10911 was fenced because it stopped answering probes.",
+                        "broker-fenced: The master of a at a-0:10911 was fenced because it stopped answering probes."
+                                + " Unless it seems to be gone, routes close it for sending only for unordered topics.",
                         "broker-unfenced: The master of a at a-0:10911 is no longer fenced because it registered.",
                         "broker-registered: The master of a at other:1 registered in place of a-0:10911.",
                         "broker-drained: Drained a, so routes give it no write permission until it is undrained.",

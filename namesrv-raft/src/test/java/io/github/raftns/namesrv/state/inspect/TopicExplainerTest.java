@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
@@ -20,10 +21,13 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.Finding;
@@ -146,7 +150,12 @@ class TopicExplainerTest {
         Finding finding = only("Orders", "fenced");
         assertThat(finding.getTimeMillis()).isEqualTo(InspectedNode.LEADER.timeMillis());
         assertThat(finding.getRequester()).isEqualTo("node 1");
-        assertThat(finding.getDetail()).contains("keeps its write permission, because no other writable master");
+        assertThat(finding.getDetail())
+                .contains("keeps its write permission, because the topic is not named as unordered");
+        assertThat(finding.getAdvice()).as("no other broker has the topic").doesNotContain("ns topics unordered");
+        cluster.node.log.append(new PutKv(new KvKey(UnorderedTopics.NAMESPACE, "Orders"), new KvValue("")));
+        assertThat(only("Orders", "fenced").getDetail())
+                .contains("keeps its write permission, because no other writable master");
         assertThat(cluster.explain("Orders").getSummary())
                 .endsWith("Producers can send to none, and consumers can read from none.");
 

@@ -7,9 +7,16 @@ import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.codec.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.store.memory.MemoryStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20", "0.5.0, 4, 20", "0.6.0, 5, 21", "0.7.0, 5, 21"})
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
+    private static final RouteChange ALL_UNORDERED =
+            new RouteChange.KvPut(new KvKey(UnorderedTopics.NAMESPACE, "*"), new KvValue(""));
 
     private final List<Recorded> entries;
     private final int featureLevel;
@@ -63,6 +72,7 @@ class ReleasedLogTest {
         }
     }
 
+    /** The routes are those of the release once all topics are named as unordered. */
     @Test
     void everyEntryGivesTheOutcomeTheDigestAndTheRoutesOfTheRelease() {
         StateMachine machine = null;
@@ -83,12 +93,26 @@ class ReleasedLogTest {
                     .as("the digest after entry %s, %s", entry.index(), content)
                     .hasToString(entry.digest());
             if (entry.routes().isPresent()) {
-                views.publish(applied.applied(), applied.changes());
-                assertThat(RouteChecksum.of(views.view()))
-                        .as("the routes after entry %s, %s", entry.index(), content)
-                        .isEqualTo(entry.routes().get());
+                views.publish(
+                        applied.applied(),
+                        Stream.concat(applied.changes().stream(), Stream.of(ALL_UNORDERED))
+                                .toList());
+                if (!hasSlaveThatActedEarly(views.view())) {
+                    assertThat(RouteChecksum.of(views.view()))
+                            .as("the routes after entry %s, %s", entry.index(), content)
+                            .isEqualTo(entry.routes().get());
+                }
             }
         }
+    }
+
+    /** Releases up to 0.7.0 let a slave act for a replica that merely hangs. */
+    private static boolean hasSlaveThatActedEarly(RouteView view) {
+        return view.groups().stream()
+                .filter(group -> group.routedMaster() == null)
+                .map(group -> group.replicas().values())
+                .anyMatch(replicas -> replicas.stream().anyMatch(ReplicaRecord::isFencedForSilence)
+                        && replicas.stream().anyMatch(replica -> replica.actingMaster() == ActingMaster.ENABLED));
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -209,7 +210,8 @@ final class RouteHistory {
     }
 
     private void putItem(String topic, List<RouteChange> batch) {
-        KvNamespace namespace = random.nextInt(4) == 0 ? OTHER_NAMESPACE : KvNamespace.ORDER_TOPIC_CONFIG;
+        KvNamespace namespace =
+                pick(List.of(OTHER_NAMESPACE, UnorderedTopics.NAMESPACE, KvNamespace.ORDER_TOPIC_CONFIG));
         RouteChange.KvPut put = new RouteChange.KvPut(
                 new KvKey(namespace, topic), new KvValue(pick(BROKERS) + ":" + random.nextInt(3)));
         if (namespaces.add(namespace)) {
@@ -220,7 +222,8 @@ final class RouteHistory {
     }
 
     private void removeItem(String topic, List<RouteChange> batch) {
-        RouteChange.KvRemoved removed = (RouteChange.KvRemoved) Rows.orderGone(topic);
+        RouteChange.KvRemoved removed =
+                (RouteChange.KvRemoved) (random.nextBoolean() ? Rows.orderGone(topic) : Rows.unorderedGone(topic));
         items.remove(removed.item());
         batch.add(removed);
     }

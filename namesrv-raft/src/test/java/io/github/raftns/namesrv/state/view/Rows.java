@@ -28,6 +28,7 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -76,6 +77,14 @@ final class Rows {
 
     static RouteChange order(String topic, String configuration) {
         return new RouteChange.KvPut(new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, topic), new KvValue(configuration));
+    }
+
+    static RouteChange unordered(String pattern) {
+        return new RouteChange.KvPut(new KvKey(UnorderedTopics.NAMESPACE, pattern), new KvValue(""));
+    }
+
+    static RouteChange unorderedGone(String pattern) {
+        return new RouteChange.KvRemoved(new KvKey(UnorderedTopics.NAMESPACE, pattern));
     }
 
     static RouteChange orderGone(String topic) {

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks what routes show of the broker name b while its master is fenced for its silence. */
+/** Checks what routes show of the broker name b while its master is fenced for its silence. The topic is named as unordered unless a test says otherwise. */
 class SilentMasterTest {
     private static final TopicName ORDERS = new TopicName("orders");
     private static final int READ = 4;
@@ -45,7 +46,46 @@ class SilentMasterTest {
 
     @BeforeEach
     void fenceTheMaster() {
-        apply(Rows.group("b"), Rows.topic("b", "orders"), silent(MASTER));
+        apply(Rows.group("b"), Rows.topic("b", "orders"), silent(MASTER), Rows.unordered("orders"));
+    }
+
+    @Test
+    void byDefaultTheRouteStaysToTheByteBesideAWritableMaster() {
+        addOtherBroker();
+        apply(Rows.unorderedGone("orders"), MASTER.put());
+        String live = views.view().routeTag(ORDERS);
+
+        apply(silent(MASTER));
+
+        assertThat(views.view().routeTag(ORDERS)).isEqualTo(live);
+        assertThat(closedTopics()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "ord*", "*"})
+    void aPatternClosesItAtOnceAndItsRemovalOpensItAgain(String pattern) {
+        addOtherBroker();
+        apply(Rows.unorderedGone("orders"), Rows.unordered("order"), Rows.unordered("orders-*"));
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+
+        apply(Rows.unordered(pattern));
+        assertThat(permissionOfB(null)).isEqualTo(READ);
+        assertThat(closedTopics()).containsExactly(ORDERS);
+
+        apply(Rows.unorderedGone(pattern));
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+    }
+
+    @Test
+    void aTopicDoesNotCountAsClosedByTheFenceIfItStaysWritableOrIsClosedAnyway() {
+        assertThat(closedTopics()).as("on one broker").isEmpty();
+        addOtherBroker();
+        apply(Rows.order("orders", "a:4;b:4"));
+        assertThat(closedTopics()).as("ordered").isEmpty();
+        apply(Rows.orderGone("orders"), Rows.topic("b", "orders", 4, READ));
+        assertThat(closedTopics()).as("read-only").isEmpty();
+        apply(Rows.topic("b", "orders"), Rows.group("b", "CL", 2, true));
+        assertThat(closedTopics()).as("wiped").isEmpty();
     }
 
     @Test
@@ -99,13 +139,27 @@ class SilentMasterTest {
     }
 
     @Test
-    void anActingMasterReplacesItForAnOrderedTopicToo() {
-        apply(Rows.order("orders", "b:4"), Rows.setting(ClusterSetting.SUPPORT_ACTING_MASTER, true));
-
+    void aSlaveActsForItOnlyOnceItIsRemoved() {
+        apply(Rows.setting(ClusterSetting.SUPPORT_ACTING_MASTER, true));
         apply(SLAVE.acting(ActingMaster.ENABLED).put());
+        assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+
+        apply(Rows.replicaGone("b", 0));
 
         assertThat(route(null)).containsExactly("0=b:2");
         assertThat(permissionOfB(null)).isEqualTo(READ);
+    }
+
+    @Test
+    void anActingSlaveThatHangsKeepsItsRoleToo() {
+        Rows.ReplicaSketch first = Rows.replica("b", 1, "b:3").acting(ActingMaster.ENABLED);
+        apply(Rows.setting(ClusterSetting.SUPPORT_ACTING_MASTER, true), Rows.replicaGone("b", 0));
+
+        apply(silent(first), SLAVE.acting(ActingMaster.ENABLED).put());
+
+        assertThat(route(null)).containsExactly("0=b:3", "2=b:2");
+        assertThat(views.view().memberGroup(B)).containsOnlyKeys(new BrokerId(1), new BrokerId(2));
     }
 
     @Test
@@ -118,7 +172,6 @@ class SilentMasterTest {
         apply(Rows.replicaGone("b", 0));
         assertThat(route(null)).containsExactly("0=a:1", "2=b:2");
         assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
-        assertThat(views.view().memberGroup(B)).isEmpty();
     }
 
     @Test
@@ -147,25 +200,24 @@ class SilentMasterTest {
     }
 
     @Test
-    void aSilentMasterStaysBesideASlaveThatIsNoActingMaster() {
+    void aSilentMasterStaysBesideEveryKindOfSlave() {
         apply(SLAVE.put());
         assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
         apply(SLAVE.acting(ActingMaster.ENABLED).put());
-        assertThat(route(null)).containsExactly("2=b:2");
+        assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
         apply(silent(SLAVE.acting(ActingMaster.ENABLED)));
         assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
     }
 
     @Test
-    void aSilentMasterIsHiddenFromItsOwnGroup() {
+    void itsOwnGroupIsToldOfASilentMasterSoThatNoSlaveBeginsToAct() {
         TopicName ofGroup = new TopicName("rmq_sys_SYNC_BROKER_MEMBER_b");
-        apply(Rows.topic("b", ofGroup.value()));
-        assertThat(views.view().route(ofGroup, true, null)).isEmpty();
-        assertThat(views.view().routedTopics()).containsExactly(ORDERS);
+        apply(
+                Rows.topic("b", ofGroup.value()),
+                SLAVE.acting(ActingMaster.ENABLED).put());
 
-        apply(SLAVE.put());
-        assertThat(views.view().memberGroup(B)).containsOnlyKeys(new BrokerId(2));
-        assertThat(text(views.view().route(ofGroup, true, null).orElseThrow())).doesNotContain("b:1");
+        assertThat(views.view().memberGroup(B)).containsOnlyKeys(BrokerId.MASTER, new BrokerId(2));
+        assertThat(text(views.view().route(ofGroup, true, null).orElseThrow())).contains("\"0\":\"b:1\"");
     }
 
     @Test
@@ -208,6 +260,10 @@ class SilentMasterTest {
                 .orElseThrow()
                 .permission()
                 .bits();
+    }
+
+    private List<TopicName> closedTopics() {
+        return views.view().topicsClosedByFence(views.view().group(B)).toList();
     }
 
     private void addOtherBroker() {

@@ -1,0 +1,139 @@
+package io.github.raftns.cli.command.topics;
+
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.ListConverter;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.command.kv.KvCommand;
+import io.github.raftns.client.NameServer;
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.UnorderedTopics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns topics unordered}, which lists and changes the {@link UnorderedTopics}. */
+@Command(
+        name = "unordered",
+        description = {
+            "Lists, adds or removes the topics whose sends may move away from a hung master.",
+            "Their keys then move too, so name only topics whose messages need no order. A topic that is marked as"
+                    + " ordered never moves."
+        },
+        footer = {
+            "  ns topics unordered",
+            "  ns topics unordered --add 'clicks,logs-*'",
+            "  ns topics unordered --remove clicks"
+        })
+final class TopicsUnorderedCommand implements Callable<Integer> {
+    private static final String NAMESPACE = UnorderedTopics.NAMESPACE.value();
+
+    @ParentCommand
+    private TopicsCommand parent;
+
+    @Option(
+            names = "--add",
+            paramLabel = "PATTERN",
+            converter = ListConverter.TopicPatterns.class,
+            description = "Add these: a topic's name, a prefix followed by *, or * for all topics.")
+    private List<String> added = new ArrayList<>();
+
+    @Option(
+            names = "--remove",
+            paramLabel = "PATTERN",
+            converter = ListConverter.Words.class,
+            description = "Remove these, written as they are listed.")
+    private List<String> removed = new ArrayList<>();
+
+    @Mixin
+    private KvCommand.Reading reading;
+
+    @Override
+    public Integer call() throws CliFailure {
+        parent.refuseCluster();
+        NsContext ns = parent.ns();
+        try (NameServerClient client = NameServerClient.start(ns.clientOptions())) {
+            NameServer cluster = reading.of(client);
+            SortedSet<String> patterns =
+                    new TreeSet<>(cluster.kv(NAMESPACE).value().keySet());
+            Set<TopicName> topics = cluster.topics().value();
+            for (String pattern : removed) {
+                checkRemoval(pattern, patterns);
+            }
+            // Additions come first, so that a topic whose pattern is replaced keeps its route meanwhile.
+            for (String pattern : added) {
+                client.putKv(NAMESPACE, pattern, "");
+                patterns.add(pattern);
+            }
+            for (String pattern : removed) {
+                client.deleteKv(NAMESPACE, pattern);
+                patterns.remove(pattern);
+            }
+            print(ns, patterns, topics);
+            warn(ns, new UnorderedTopics(patterns), topics);
+        }
+        return 0;
+    }
+
+    private void checkRemoval(String pattern, Set<String> patterns) throws CliFailure {
+        if (added.contains(pattern)) {
+            throw new CliFailure("nothing was changed, because '" + pattern + "' is both to be added and removed");
+        }
+        if (!patterns.contains(pattern)) {
+            throw new CliFailure("nothing was changed, because '" + pattern + "' is not in the list"
+                    + patterns.stream()
+                            .filter(other -> new UnorderedTopics(List.of(other)).includes(new TopicName(pattern)))
+                            .findFirst()
+                            .map(other -> "; the pattern '" + other + "' matches it")
+                            .orElseGet(() -> Suggestions.question(pattern, patterns)));
+        }
+    }
+
+    private void warn(NsContext ns, UnorderedTopics unordered, Set<TopicName> topics) {
+        List<String> names = topics.stream().map(TopicName::value).toList();
+        added.stream()
+                .filter(pattern -> matches(pattern, topics) == 0)
+                .forEach(pattern -> ns.note(
+                        "warning: '" + pattern + "' matches no topic yet" + Suggestions.question(pattern, names)));
+        removed.stream()
+                .filter(pattern -> unordered.includes(new TopicName(pattern)))
+                .forEach(pattern -> ns.note("warning: another pattern in the list still matches '" + pattern + "'"));
+    }
+
+    private static void print(NsContext ns, Set<String> patterns, Set<TopicName> topics) {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartArray();
+                for (String pattern : patterns) {
+                    json.writeStartObject();
+                    json.writeStringProperty("pattern", pattern);
+                    json.writeNumberProperty("topics", matches(pattern, topics));
+                    json.writeEndObject();
+                }
+                json.writeEndArray();
+            });
+        } else if (patterns.isEmpty()) {
+            ns.print("No topic is named as unordered, so a hung master stays writable in every route.");
+        } else {
+            Table table = new Table("PATTERN", "TOPICS");
+            patterns.forEach(pattern -> table.row(pattern, matches(pattern, topics)));
+            table.printTo(ns.out());
+        }
+    }
+
+    private static long matches(String pattern, Set<TopicName> topics) {
+        return topics.stream()
+                .filter(new UnorderedTopics(List.of(pattern))::includes)
+                .count();
+    }
+}
