@@ -19,7 +19,7 @@ public enum FormerRelease {
     V0_4_0("0.4.0", 3, "1fe3d5ec5b2f219d12705347572db77a14431dea"),
     V0_5_0("0.5.0", 4, "8819a88ca283c14164a13034a80201020ed7cfe7"),
     V0_6_0("0.6.0", 5, "c0da46fdb8fe55cd72bcd9a754e9e54321f291d3"),
-    V0_7_0("0.7.0", 5, "dfedd516f101b0b7662d7f0cfa633207a42ea29e");
+    V0_7_0("0.7.0", 5, "93d5f134c37438e51ac921c54915decacd51e082");
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
