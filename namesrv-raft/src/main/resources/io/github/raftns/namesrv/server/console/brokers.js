@@ -208,8 +208,8 @@ function fence({ fencedSinceMillis, fenceCause, fenceReason }) {
 
 /** @param {Broker} broker its closedTopics is a number only for a master */
 function closedTopics({ closedTopics: closed, closedTopicNames, topics }) {
-  const names = closedTopicNames.map((each) => [" ", name(each)]);
-  const more = names.length > 0 && names.length < (closed ?? 0) && " …";
+  const names = closedTopicNames.map((each) => [verbatim(" "), name(each)]);
+  const more = names.length > 0 && names.length < (closed ?? 0) && verbatim(" …");
   return closed !== null && detail(t("The fence closes it for {0} of its {1} topics", closed, topics), names, more);
 }
 
