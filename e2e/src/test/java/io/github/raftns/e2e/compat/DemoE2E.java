@@ -51,7 +51,8 @@ final class DemoE2E {
                             "All three stock servers were killed",
                             "client 5.5.1",
                             "broker-b hangs",
-                            "closed broker-b for sending",
+                            "found that broker-b hangs",
+                            "left broker-b in the route",
                             "performance.md");
             assertThat(output).containsPattern("No route info of this topic +\\d+ +0\n");
             assertThat(output).containsPattern("failed in all +[1-9]\\d* +[1-9]\\d*\n");

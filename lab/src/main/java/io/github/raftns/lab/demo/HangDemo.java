@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Starts two producers, hangs one broker, and prints what happens to the sends. */
 final class HangDemo {
@@ -32,10 +32,10 @@ final class HangDemo {
 
     private static final int SECONDS_BEFORE_HANG = 5;
 
-    /** The outage is over when no send has been slow or failed for this long, which is over two send timeouts. */
-    private static final int QUIET_SECONDS = 7;
+    /** The table ends after this time, because the producer without the agent would suffer for two minutes. */
+    private static final int SECONDS_OF_HANG = 15;
 
-    /** This covers the fence, the client's next poll of its routes, and the quiet time. */
+    /** On a busy machine, the table goes on until the nodes have found the hang, but no longer than this. */
     private static final int SECONDS_MAX = 60;
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
@@ -95,36 +95,30 @@ final class HangDemo {
 
         out.print(SendTables.summary(hangMillis, withoutAgent.application.sends(), withAgent.application.sends()));
         int fencedAfter = fenceSecond.orElseThrow(() -> new IllegalStateException(
-                AFFECTED + " is still writable after " + SECONDS_MAX + " s; see the logs of the nodes"));
+                AFFECTED + " is not fenced after " + SECONDS_MAX + " s; see the logs of the nodes"));
+        requireUnchangedRoute();
         out.printf("""
 
-                The nodes closed %s for sending after %s s. RocketMQ's own NameServer waits for a 120 s timeout.
-                With either server, a client without the agent learns of it only at its next poll.
-                The agent avoids a hung broker without waiting for the route, also with RocketMQ's own NameServer.
+                The nodes found the hang after %s s, but left %s in the route, so that no key moves to another queue.
+                Without the agent, sends fail or are slow for about two minutes, as with RocketMQ's own NameServer.
+                The nodes close a hung broker for sending only for topics that you name with 'ns topics unordered'.
+                The gain here is the agent's. It avoids a hung broker by itself, also with RocketMQ's own NameServer.
 
                 This was one run with default settings. The client has settings that also save sends, such as
                 sendLatencyFaultEnable. docs/performance.md compares raftns with stock RocketMQ at its best settings.
-                """, AFFECTED, fencedAfter);
+                """, fencedAfter, AFFECTED);
     }
 
-    /** Prints a row each second until the outage is over, and returns the second in which the broker was fenced. */
+    /** Prints a row each second, and returns the second in which the broker was fenced. */
     private OptionalInt printOutage() throws IOException {
         long hangNanos = System.nanoTime();
         OptionalInt fenceSecond = OptionalInt.empty();
-        int quietSeconds = 0;
-        for (int second = 1;
-                second <= SECONDS_MAX && (fenceSecond.isEmpty() || quietSeconds < QUIET_SECONDS);
-                second++) {
+        for (int second = 1; second <= (fenceSecond.isEmpty() ? SECONDS_MAX : SECONDS_OF_HANG); second++) {
             awaitSecond(hangNanos, second);
-            List<Send> without = withoutAgent.newSends();
-            List<Send> with = withAgent.newSends();
-            out.println(SendTables.row(second, without, with));
-            boolean affected = Stream.concat(without.stream(), with.stream()).anyMatch(SendTables::isSlowOrFailed);
-            quietSeconds = affected ? 0 : quietSeconds + 1;
+            out.println(SendTables.row(second, withoutAgent.newSends(), withAgent.newSends()));
             if (fenceSecond.isEmpty() && isFenced()) {
                 fenceSecond = OptionalInt.of(second);
-                out.println(">>> The nodes have closed " + AFFECTED + " for sending. Consumers keep its queues.");
-                out.println(">>> The producer without the agent gets this route at its next poll, within 30 s.");
+                out.println(">>> The nodes have found that " + AFFECTED + " hangs. 'ns brokers' shows it as fenced.");
             }
         }
         return fenceSecond;
@@ -137,9 +131,16 @@ final class HangDemo {
     }
 
     private boolean isFenced() throws IOException {
-        String route = RawClient.route(cluster.nodes().get(0).address(), Demo.TOPIC, ANSWER_TIMEOUT)
+        return RawClient.brokers(cluster.nodes().getFirst().address(), ANSWER_TIMEOUT).getBrokersList().stream()
+                .anyMatch(broker -> broker.getName().equals(AFFECTED) && broker.getFenced());
+    }
+
+    private void requireUnchangedRoute() throws IOException {
+        String route = RawClient.route(cluster.nodes().getFirst().address(), Demo.TOPIC, ANSWER_TIMEOUT)
                 .body();
-        return RouteText.writableNames(route).equals(List.of(HEALTHY));
+        if (!Set.copyOf(RouteText.writableNames(route)).equals(Set.of(HEALTHY, AFFECTED))) {
+            throw new IllegalStateException("the hang has changed the route of " + Demo.TOPIC + ": " + route);
+        }
     }
 
     /** Remembers how many of an application's sends the table has shown. */
