@@ -25,6 +25,14 @@ final class OutageRows {
     private static final String DELAY = "longest delay of a read from the healthy broker, s";
     private static final String TIMES = "seconds until";
 
+    /** Each side has its own brokers, whose leases end 90 to 120 s after a hang. */
+    private static final Bound NO_WORSE_UNTIL_LEASE_ENDS = Bound.timesStock(1.5);
+
+    private static final Bound CLOSED_WHEN_LEASE_ENDS = Bound.stockPlus(35);
+
+    /** In a short fault, the counts of failed sends differ by about ten between two sides with the same routes. */
+    private static final Bound NO_WORSE = Bound.stockPlus(15);
+
     private final Outage outage;
     private final String client;
     private final Map<Side, Figures> sides = new EnumMap<>(Side.class);
@@ -63,6 +71,7 @@ final class OutageRows {
         if (event == Event.HOST_HANGS && sides.containsKey(Side.RESENDING)) {
             fewFail.add(must(Side.RESENDING, Figure.FAILED_SENDS, 0));
         }
+        fewFail.addAll(besideStock(Figure.FAILED_SENDS, event.isLastingHang() ? NO_WORSE_UNTIL_LEASE_ENDS : NO_WORSE));
         List<OutageRow> rows = new ArrayList<>(List.of(
                 row(FAILED, title, OutageRow::failures, fewFail),
                 row(SLOW, title, side -> value(side, Figure.SLOW_SENDS).toString(), List.of()),
@@ -75,13 +84,35 @@ final class OutageRows {
             Row soon = must(Side.RAFTNS_AND_AGENT, Figure.USED_AGAIN, event == Event.BROKER_PAUSES ? 2 : 15);
             rows.add(row(TIMES, title + ": used again", seconds(Figure.USED_AGAIN), List.of(soon)));
         } else if (client.equals(Outage.OLD_CLIENT)) {
-            OutageRow fence =
-                    row(TIMES, outage.title() + ": closed for sending", seconds(Figure.FENCE_TIME), List.of());
-            // The other sides use the same servers.
-            fence.figures().keySet().retainAll(List.of(Side.STOCK, Side.RAFTNS));
-            rows.add(fence);
+            rows.add(closedForSending());
         }
         return rows;
+    }
+
+    private OutageRow closedForSending() {
+        List<Row> musts = new ArrayList<>();
+        if (outage.event().isLastingHang()) {
+            musts.addAll(besideStock(Figure.FENCE_TIME, CLOSED_WHEN_LEASE_ENDS));
+            if (sides.containsKey(Side.RAFTNS_AT_ITS_BEST)) {
+                musts.add(must(Side.RAFTNS_AT_ITS_BEST, Figure.FENCE_TIME, 20));
+            }
+        }
+        OutageRow row = row(TIMES, outage.title() + ": closed for sending", seconds(Figure.FENCE_TIME), musts);
+        // Each of the other sides has the same routes as one of these.
+        row.figures().keySet().retainAll(List.of(Side.STOCK, Side.RAFTNS, Side.RAFTNS_AT_ITS_BEST));
+        return row;
+    }
+
+    /** Bounds raftns with default settings by stock, if both were measured. */
+    private List<Row> besideStock(Figure figure, Bound bound) {
+        if (!sides.containsKey(Side.STOCK) || !sides.containsKey(Side.RAFTNS)) {
+            return List.of();
+        }
+        return List.of(new Row(
+                Side.RAFTNS.title(),
+                Optional.of(value(sides.get(Side.STOCK), figure)),
+                Optional.of(value(sides.get(Side.RAFTNS), figure)),
+                bound));
     }
 
     private OutageRow change() {

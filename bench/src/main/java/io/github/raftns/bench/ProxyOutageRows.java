@@ -1,6 +1,5 @@
 package io.github.raftns.bench;
 
-import io.github.raftns.bench.outage.ProxyEvent;
 import io.github.raftns.bench.outage.ProxyOutage;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.OutageRow;
@@ -27,6 +26,9 @@ final class ProxyOutageRows {
 
     private static final Bound AFTER_PAUSE = Bound.stockPlus(3);
 
+    /** With default settings, a hang outlasts the measurement on both sides. So this bounds their failed sends. */
+    private static final Bound DURING_HANG = Bound.timesStock(1.5);
+
     private final ProxyOutage outage;
     private final Map<Side, Map<Figure, Value>> sides = new EnumMap<>(Side.class);
 
@@ -48,14 +50,16 @@ final class ProxyOutageRows {
             case BROKER_HANGS, HOST_HANGS, DRAIN -> Bound.atMost(1);
             case MASTER_KILLED, NEW_TOPIC -> Bound.atMost(2);
         };
-        Bound without = outage.event() == ProxyEvent.ONLY_BROKER_PAUSES ? AFTER_PAUSE : NO_WORSE;
+        Row without = switch (outage.event()) {
+            case ONLY_BROKER_PAUSES -> must(Side.RAFTNS, Figure.SLOWEST_RECOVERY, AFTER_PAUSE);
+            case BROKER_HANGS, HOST_HANGS -> must(Side.RAFTNS, Figure.FAILED_SENDS, DURING_HANG);
+            case MASTER_KILLED, DRAIN, NEW_TOPIC -> must(Side.RAFTNS, Figure.SLOWEST_RECOVERY, NO_WORSE);
+        };
         return row(
                 SENDS,
                 side -> OutageRow.seconds(side.get(Figure.SLOWEST_RECOVERY)) + " (" + side.get(Figure.FAILED_SENDS)
                         + ", " + side.get(Figure.SLOW_SENDS) + ")",
-                List.of(
-                        must(Side.RAFTNS, Figure.SLOWEST_RECOVERY, without),
-                        must(Side.RAFTNS_AND_AGENT, Figure.SLOWEST_RECOVERY, withAgent)));
+                List.of(without, must(Side.RAFTNS_AND_AGENT, Figure.SLOWEST_RECOVERY, withAgent)));
     }
 
     private OutageRow unconsumed() {

@@ -175,12 +175,7 @@ final class CatalogTest {
 
     @Test
     void anOutageIsJudgedByTheSendsThatFailWithTheAgent() {
-        Figures fine = Figures.NONE
-                .with(Figure.FAILED_SENDS, 5)
-                .with(Figure.SLOWEST_RECOVERY, 0.2)
-                .with(Figure.SLOW_SENDS, 0)
-                .with(Figure.CONSUMER_DELAY, 0.1)
-                .with(Figure.FENCE_TIME, 9);
+        Figures fine = hang(5, 9);
 
         assertThat(outageReport(fine).text()).contains("| 5 in 0.2 s ", "Musts: 2 met, 0 missed");
         assertThat(outageReport(fine.with(Figure.FAILED_SENDS, 6)).missesAMust())
@@ -189,9 +184,34 @@ final class CatalogTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"600, 125, 20, false", "601, 90, 10, true", "400, 126, 10, true", "400, 90, 90, true"})
+    void aHangIsNoWorseThanUnderStockAndEndsEarlyForUnorderedTopics(
+            int failed, int closed, int closedIfUnordered, boolean missed) {
+        Report report = outageReport(Map.of(
+                new ApplicationKind(Side.STOCK, "4.7.1"), hang(400, 90),
+                new ApplicationKind(Side.RAFTNS, "4.7.1"), hang(failed, closed),
+                new ApplicationKind(Side.RAFTNS_AT_ITS_BEST, "4.7.1"), hang(20, closedIfUnordered),
+                new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), hang(1, closed)));
+
+        assertThat(report.missesAMust()).isEqualTo(missed);
+    }
+
+    private static Figures hang(int failedSends, int closedAfter) {
+        return Figures.NONE
+                .with(Figure.FAILED_SENDS, failedSends)
+                .with(Figure.SLOWEST_RECOVERY, 0.2)
+                .with(Figure.SLOW_SENDS, 0)
+                .with(Figure.CONSUMER_DELAY, 0.1)
+                .with(Figure.FENCE_TIME, closedAfter);
+    }
+
     private Report outageReport(Figures withAgent) {
-        Rounds rounds =
-                Rounds.ofOutage(List.of(Map.of(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), withAgent)));
+        return outageReport(Map.of(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), withAgent));
+    }
+
+    private Report outageReport(Map<ApplicationKind, Figures> sides) {
+        Rounds rounds = Rounds.ofOutage(List.of(sides));
         return new Report(
                 List.of(),
                 catalog.outageRows(Map.of("outage-broker-hangs", rounds)),

@@ -28,21 +28,26 @@ final class ProxyOutageRowsTest {
             .with(Figure.UNCONSUMED, 0)
             .with(Figure.CONSUMER_DELAY, 0)
             .with(Figure.FAILED_ACKNOWLEDGEMENTS, 0);
-    private static final Figures STOCK = recoveredAfter(10);
+    private static final Figures STOCK = recoveredAfter(10).with(Figure.FAILED_SENDS, 60);
 
     @ParameterizedTest
-    @CsvSource({
-        "ONLY_BROKER_PAUSES, 13, 13",
-        "BROKER_HANGS, 11, 1",
-        "HOST_HANGS, 11, 1",
-        "MASTER_KILLED, 11, 2",
-        "DRAIN, 11, 1",
-        "NEW_TOPIC, 11, 2"
-    })
+    @CsvSource({"ONLY_BROKER_PAUSES, 13, 13", "MASTER_KILLED, 11, 2", "DRAIN, 11, 1", "NEW_TOPIC, 11, 2"})
     void eachEventBoundsTheRecoveryWithAndWithoutTheAgent(ProxyEvent event, double without, double with) {
         assertThat(misses(event, recoveredAfter(without), recoveredAfter(with))).isFalse();
         assertThat(misses(event, recoveredAfter(without + 0.1), UNAFFECTED)).isTrue();
         assertThat(misses(event, UNAFFECTED, recoveredAfter(with + 0.1))).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BROKER_HANGS", "HOST_HANGS"})
+    void aHangBoundsTheFailedSendsWithoutTheAgentAndTheRecoveryWithIt(ProxyEvent event) {
+        Figures endless = UNAFFECTED.with(Figure.SLOWEST_RECOVERY, new Value(45, true));
+
+        assertThat(misses(event, endless.with(Figure.FAILED_SENDS, 90), recoveredAfter(1)))
+                .isFalse();
+        assertThat(misses(event, endless.with(Figure.FAILED_SENDS, 91), UNAFFECTED))
+                .isTrue();
+        assertThat(misses(event, UNAFFECTED, recoveredAfter(1.1))).isTrue();
     }
 
     @ParameterizedTest
@@ -58,7 +63,7 @@ final class ProxyOutageRowsTest {
     void aRecoveryThatWasNotSeenMissesItsBound() {
         Figures cutShort = UNAFFECTED.with(Figure.SLOWEST_RECOVERY, new Value(1, true));
 
-        assertThat(misses(ProxyEvent.BROKER_HANGS, cutShort, UNAFFECTED)).isTrue();
+        assertThat(misses(ProxyEvent.DRAIN, cutShort, UNAFFECTED)).isTrue();
     }
 
     private static Figures recoveredAfter(double seconds) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -20,10 +21,10 @@ import io.github.raftns.lab.rocketmq.StockRelease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,6 +41,7 @@ final class Deployment implements AutoCloseable {
 
     private final NameServers servers;
     private final Event event;
+    private final boolean allUnordered;
     private final Duration limit;
     private final EventBrokers brokers;
     private final Map<ApplicationKind, List<Application>> applications = new LinkedHashMap<>();
@@ -60,8 +62,11 @@ final class Deployment implements AutoCloseable {
         }
     }
 
-    /** This is present from the moment at which a broker has failed for good. */
-    private Optional<RouteChange> fence = Optional.empty();
+    /**
+     * Once a broker has failed for good, this watches when routes close it for sending. The key tells whether the topic
+     * is named as unordered.
+     */
+    private final Map<Boolean, RouteChange> closings = new HashMap<>();
 
     /** This is present once a fault has passed. */
     private OptionalLong recoveredMillis = OptionalLong.empty();
@@ -72,6 +77,7 @@ final class Deployment implements AutoCloseable {
     /**
      * Starts the brokers, and does not wait for them.
      *
+     * @param allUnordered whether the topics of every side are named as unordered
      * @param limit the time after the event within which a recovery counts
      */
     Deployment(
@@ -79,11 +85,13 @@ final class Deployment implements AutoCloseable {
             StockRelease brokerRelease,
             List<ApplicationKind> kinds,
             Event event,
+            boolean allUnordered,
             int applicationsPerSide,
             Duration limit)
             throws InterruptedException {
         this.servers = servers;
         this.event = event;
+        this.allUnordered = allUnordered;
         this.limit = limit;
         this.applicationsPerSide = applicationsPerSide;
         kinds.forEach(kind -> applications.put(kind, new ArrayList<>()));
@@ -110,6 +118,12 @@ final class Deployment implements AutoCloseable {
 
     void awaitBrokers() throws InterruptedException {
         brokers.awaitReady();
+        kinds().stream().filter(this::isUnordered).map(this::topicsOf).forEach(servers::nameUnordered);
+    }
+
+    /** Only in a fault does each side have topics of its own. */
+    private boolean isUnordered(ApplicationKind kind) {
+        return event.isFault() && (allUnordered || kind.side().hasUnorderedTopics());
     }
 
     List<ApplicationKind> kinds() {
@@ -182,7 +196,11 @@ final class Deployment implements AutoCloseable {
         }
         observation = new Observation(brokers.applyEvent(), limit);
         if (event.isFault() && !event.passes()) {
-            fence = Optional.of(brokers.watchRoute(false));
+            for (ApplicationKind kind : kinds()) {
+                closings.computeIfAbsent(
+                        isUnordered(kind),
+                        _ -> brokers.watchRoute(topicsOf(kind).getFirst(), false));
+            }
         }
     }
 
@@ -213,8 +231,13 @@ final class Deployment implements AutoCloseable {
         }
         return observation.isOver(now)
                 || (!event.passes()
-                        && fence.stream().allMatch(change -> change.millis().isPresent())
+                        && closings.values().stream().allMatch(closing -> hasBeenPolled(closing, now))
                         && allApplications().stream().map(this::recovery).noneMatch(Value::cutShort));
+    }
+
+    /** The agent does not push a route that has lost a master, so its producers too may keep the old one until a poll. */
+    private static boolean hasBeenPolled(RouteChange change, long nowMillis) {
+        return change.millis().stream().anyMatch(millis -> nowMillis >= millis + Side.DEFAULT_POLL.toMillis());
     }
 
     Map<ApplicationKind, Figures> figures() {
@@ -251,9 +274,8 @@ final class Deployment implements AutoCloseable {
                             .max(Comparator.comparingDouble(Value::amount))
                             .orElseThrow());
         }
-        return fence.isPresent()
-                ? figures.with(Figure.FENCE_TIME, observation.until(fence.get().millis()))
-                : figures;
+        RouteChange closing = closings.get(isUnordered(kind));
+        return closing == null ? figures : figures.with(Figure.FENCE_TIME, observation.until(closing.millis()));
     }
 
     private Value recovery(Application application) {
@@ -283,7 +305,7 @@ final class Deployment implements AutoCloseable {
 
     @Override
     public void close() {
-        fence.ifPresent(RouteChange::close);
+        closings.values().forEach(RouteChange::close);
         brokers.close();
     }
 }

@@ -32,6 +32,11 @@ public enum Event {
         return this != DRAIN && !isAddition();
     }
 
+    /** Tells whether a broker hangs for good. */
+    public boolean isLastingHang() {
+        return this == BROKER_HANGS || this == HOST_HANGS;
+    }
+
     /** Tells whether it is a fault from which the broker recovers. */
     public boolean passes() {
         return this == BROKER_PAUSES || this == DISK_HANGS || this == LINK_DROPS;

@@ -152,15 +152,15 @@ final class EventBrokers implements AutoCloseable {
     }
 
     /** Watches a server that never hangs until the affected broker is writable in the route, or until it is not. */
-    RouteChange watchRoute(boolean untilWritable) {
+    RouteChange watchRoute(String topic, boolean untilWritable) {
         HostPort last = servers.addresses().get(servers.addresses().size() - 1);
         return new RouteChange(
-                last, topics.get(0), route -> RouteText.writableNames(route).contains(AFFECTED) == untilWritable);
+                last, topic, route -> RouteText.writableNames(route).contains(AFFECTED) == untilWritable);
     }
 
     /** Returns the time at which the route first had the broker, so that the start of its JVM does not count. */
     private long addBroker() throws InterruptedException {
-        try (RouteChange added = watchRoute(true)) {
+        try (RouteChange added = watchRoute(topics.getFirst(), true)) {
             StockBroker broker = start(AFFECTED);
             broker.awaitReady();
             storeMessages(broker);

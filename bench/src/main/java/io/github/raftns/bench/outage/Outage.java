@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * Measures one event on each {@link Side}. The sides with the same kind of NameServer share one set of servers and
  * brokers, and so one fault and one fence.
  *
- * @param earlyFence whether the nodes fence a silent broker after 5 s; stock has no such setting and is then left out
+ * @param earlyFence whether the nodes fence a silent broker after 5 s. That changes only the routes of unordered
+ *     topics, so all topics are then named as such. Stock has no such setting, and is left out.
  */
 public record Outage(Event event, boolean earlyFence) implements Scenario {
     /** This release of the client never leaves a NameServer that hangs. */
@@ -36,7 +37,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     private static final String HEAP = "512m";
     private static final Map<String, String> EARLY_FENCE = Map.of("raft.fenceAfter", "5s", "raft.probeAfter", "1s");
 
-    /** This covers the early fence and the next poll. The usual limit must also cover stock's expiry of 120 s. */
+    /** This covers the early fence and the next poll. The usual limit must also cover a broker's lease of 120 s. */
     private static final Duration EARLY_FENCE_LIMIT = Duration.ofSeconds(60);
 
     /** This leaves 30 s for a broker to be used again after its fault has passed. */
@@ -51,7 +52,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
 
     @Override
     public String title() {
-        return event.title() + (earlyFence ? ", fenceAfter=5s" : "");
+        return event.title() + (earlyFence ? ", unordered, fenceAfter=5s" : "");
     }
 
     /** Repeats the hung broker of the README's chart. The further runs have only the chart's client, to save time. */
@@ -138,6 +139,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                             launcher.stockVersion(),
                             kinds,
                             event,
+                            earlyFence,
                             setup.pace().applications(),
                             limit(setup.pace().outage())),
                     Deployment::close));

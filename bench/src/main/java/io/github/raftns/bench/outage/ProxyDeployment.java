@@ -121,6 +121,9 @@ final class ProxyDeployment {
     private void start() throws InterruptedException {
         brokers.awaitReady();
         for (Side side : sides) {
+            if (side.hasUnorderedTopics()) {
+                servers.get(side).nameUnordered(topics(side));
+            }
             proxies.put(side, StockProxy.startReady(servers.get(side).lab(), proxySpec(side)));
             // A first lookup is slow, and would shift the cycle. This one is for the topic with the broker's name.
             proxies.get(side).route(AFFECTED);

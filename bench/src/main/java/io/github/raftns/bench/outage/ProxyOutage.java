@@ -23,7 +23,10 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
     private static final List<Side> SIDES =
             List.of(Side.STOCK, Side.STOCK_AT_ITS_BEST, Side.RAFTNS, Side.RAFTNS_AT_ITS_BEST, Side.RAFTNS_AND_AGENT);
 
-    /** This covers a fence, a lookup that times out, and the next refresh of the proxy's cache. */
+    /**
+     * This covers a fence, a lookup that times out, and the next refresh of the proxy's cache. It does not cover a hung
+     * broker's lease, for which the sides with default settings wait.
+     */
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
     @Override

@@ -28,13 +28,13 @@ public final class OutageChart {
             Side.STOCK_AT_ITS_BEST,
             "tuned client",
             Side.RAFTNS_AT_ITS_BEST,
-            "tuned client",
+            "tuned, unordered topics",
             Side.STOCK_AND_AGENT,
             "the agent's gain",
             Side.RAFTNS,
-            "the cluster's gain",
+            "default client",
             Side.RAFTNS_AND_AGENT,
-            "both",
+            "the agent's gain",
             Side.RESENDING,
             "may store a message twice");
 
@@ -94,10 +94,11 @@ public final class OutageChart {
 
     private Optional<String> clusterGain() {
         return fenceTime(Side.STOCK)
-                .flatMap(stock -> fenceTime(Side.RAFTNS)
-                        .map(ours -> "The cluster closes it for sending after " + OutageRow.seconds(ours)
+                .flatMap(stock -> fenceTime(Side.RAFTNS_AT_ITS_BEST)
+                        .map(ours -> "For unordered topics, the cluster closes it for sending after "
+                                + OutageRow.seconds(ours)
                                 + " s, and stock after " + OutageRow.seconds(stock)
-                                + " s. Clients without the agent depend on that."));
+                                + " s."));
     }
 
     private Optional<Value> fenceTime(Side side) {

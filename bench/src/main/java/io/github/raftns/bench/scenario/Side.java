@@ -10,7 +10,10 @@ public enum Side {
     STOCK_AT_ITS_BEST("stock at its best"),
     STOCK_AND_AGENT("stock and the agent"),
     RAFTNS("raftns"),
-    /** The client has the same settings as with stock at its best, and no agent. */
+    /**
+     * The client has the same settings as with stock at its best, and no agent. Where a broker fails, its topics are
+     * named as unordered.
+     */
     RAFTNS_AT_ITS_BEST("raftns at its best"),
     RAFTNS_AND_AGENT("raftns and the agent"),
     /** This is raftns and the agent, with that option. */
@@ -35,6 +38,10 @@ public enum Side {
 
     public boolean isAtItsBest() {
         return this == STOCK_AT_ITS_BEST || this == RAFTNS_AT_ITS_BEST;
+    }
+
+    public boolean hasUnorderedTopics() {
+        return this == RAFTNS_AT_ITS_BEST;
     }
 
     public boolean hasAgent() {

@@ -42,7 +42,8 @@ final class OutageReportTest {
     private static Rounds rounds(Figures agent) {
         Map<ApplicationKind, Figures> sides = new LinkedHashMap<>();
         sides.put(new ApplicationKind(Side.STOCK, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 117));
-        sides.put(new ApplicationKind(Side.RAFTNS, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 9));
+        sides.put(new ApplicationKind(Side.RAFTNS, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 112));
+        sides.put(new ApplicationKind(Side.RAFTNS_AT_ITS_BEST, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 9));
         sides.put(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), agent);
         return Rounds.ofOutage(List.of(sides));
     }
@@ -137,7 +138,7 @@ final class OutageReportTest {
         assertThat(inChart(rounds(RECOVERED), "/*"))
                 .containsSubsequence(
                         "Failed sends after <a> & b hang",
-                        "the cluster's gain",
+                        "tuned, unordered topics",
                         "7 in 180 s, no end",
                         "7 in 9.5 s",
                         "after 9.0 s, and stock after 117.0 s");

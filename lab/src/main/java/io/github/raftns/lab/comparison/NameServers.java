@@ -92,6 +92,11 @@ public record NameServers(
                 .orElseThrow());
     }
 
+    /** Lets a fence close a hung broker for sends to these topics. Only raftns has that setting. */
+    public void nameUnordered(List<String> topics) {
+        cluster.orElseThrow().nameUnorderedTopics(topics.toArray(String[]::new));
+    }
+
     /** Sends what {@code ns drain} sends to one node, or what {@code mqadmin wipeWritePerm} sends to each stock server. */
     public void changeDrain(String brokerName, boolean drained) {
         changeDrain(brokerName, drained, addresses());
