@@ -16,8 +16,6 @@ enum Circumstance {
     ADDRESS_SHOWS_NOTHING,
     /** A link of the broker is cut, or was just now. */
     LINK_IS_CUT,
-    /** The same, where its packets are dropped. */
-    PACKETS_ARE_DROPPED,
     /** Only this broker's link is cut, and it leads to the leader, or another node is disturbed too. */
     ITS_LINK_TO_LEADER_IS_CUT,
     /** The nodes' disks are slow, or were just now. */
@@ -89,8 +87,6 @@ enum Circumstance {
         return switch (this) {
             case ADDRESS_SHOWS_NOTHING -> side.links.dials != Setup.Dials.DIRECT || host.hasLostAddress;
             case LINK_IS_CUT -> recentCuts(side, host).findAny().isPresent();
-            case PACKETS_ARE_DROPPED ->
-                recentCuts(side, host).anyMatch(cut -> cut.fault() == BrokerLinks.Fault.DROPPED);
             case ITS_LINK_TO_LEADER_IS_CUT ->
                 recentCuts(side, host)
                         .anyMatch(cut ->

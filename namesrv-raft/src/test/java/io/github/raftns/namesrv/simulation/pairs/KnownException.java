@@ -15,7 +15,6 @@ import static io.github.raftns.namesrv.simulation.pairs.Circumstance.LOG_HAS_SHR
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NODE_IS_DISTURBED;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NOT_REGISTERED;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NO_NODE_SAW_ITS_END;
-import static io.github.raftns.namesrv.simulation.pairs.Circumstance.PACKETS_ARE_DROPPED;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_BY_LONGER_LOG;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHERE_STOCK_COULD_NOT;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHILE_DOWN;
@@ -130,15 +129,12 @@ enum KnownException {
      */
     SHRUNK_LOG(Set.of(NO_SENDS), Set.of(LOG_HAS_SHRUNK), Integer.MAX_VALUE, 100),
 
-    /** A broker that is cut off from the nodes looks hung, and is fenced. Stock keeps it for its lease. */
-    FENCE_OF_CUT_OFF_BROKER(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(PACKETS_ARE_DROPPED), 25_000, 194),
-
     /**
      * As in {@link #NEXT_REGISTRATION}, for any broker and a topic that other names have too. It may miss a
      * registration.
      */
     NOT_ROUTED_UNTIL_REGISTRATION(
-            Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(NOT_REGISTERED, LINK_IS_CUT, DISK_IS_SLOW), 60_000, 528),
+            Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(NOT_REGISTERED, LINK_IS_CUT, DISK_IS_SLOW), 60_000, 590),
 
     /**
      * Each change of master loses what the winner has not yet copied. The nodes replace a hung master up to 5 s sooner
