@@ -62,6 +62,7 @@ final class AgentInProxyE2E {
         ProxyScenario scenario = new ProxyScenario(lab, release, 3);
         scenario.aNewTopicAndANewBrokerReachTheProxy();
         scenario.onlyOrdinarySendsAvoidAPausedBroker();
+        scenario.aKilledBrokerKeepsItsMessageGroupsUntilTheProxyPolls();
         assertStartedOnce(scenario.proxy().process());
         assertLeavesItsHungNode(scenario.proxy(), scenario.cluster(), scenario.application());
     }

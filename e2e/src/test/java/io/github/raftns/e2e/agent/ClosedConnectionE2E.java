@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -56,6 +57,7 @@ final class ClosedConnectionE2E {
 
     private static Lab serversLab;
     private static RaftnsCluster cluster;
+    private static TwoBrokers servers;
     private static TcpRelay toBrokerB;
 
     @BeforeAll
@@ -66,7 +68,7 @@ final class ClosedConnectionE2E {
                 name -> startBroker(name, name.equals(BrokerPair.AFFECTED) ? RELAY_HOST : "127.0.0.1"));
         int port = pair.affected().address().port();
         toBrokerB = new TcpRelay(RELAY_HOST, port, new HostPort("127.0.0.1", port));
-        pair.awaitRegistered(cluster.addresses());
+        servers = new TwoBrokers(serversLab, cluster, pair.awaitRegistered(cluster.addresses()));
     }
 
     private static StockBroker startBroker(String name, String registeredHost) throws InterruptedException {
@@ -81,13 +83,22 @@ final class ClosedConnectionE2E {
         toBrokerB.close();
     }
 
+    /** A 5.x client repeats those sends by itself. */
+    @ParameterizedTest
+    @CsvSource({"4.7.1, 1", "4.9.7, 1", "5.5.1, 2"})
+    void byDefaultTheAgentAddsNoCopyOfAMessage(String client, int copiesMax) throws Exception {
+        try (Lab lab = Lab.open("closed-connection")) {
+            new ShortFaults(servers, lab).assertThatAClosedConnectionAddsNoCopy(client, copiesMax, toBrokerB);
+        }
+    }
+
     static Stream<String> clients() {
         return Rounds.releases("4.7.1 5.5.1", "4.9.7");
     }
 
     @ParameterizedTest
     @MethodSource("clients")
-    void requestsThatWaitOnAClosedConnectionAreRetried(String client) throws Exception {
+    void withResendAfterRequestsThatWaitOnAClosedConnectionAreRetried(String client) throws Exception {
         try (Lab lab = Lab.open("closed-connection")) {
             StockApplication application = startReady(
                     lab,

@@ -241,6 +241,11 @@ final class SickBrokerE2E {
     }
 
     @Test
+    void aRestartBetweenTwoPollsMovesNoKeyAndRepeatsNothing() throws Exception {
+        new ShortFaults(servers, lab).assertThatARestartMovesNoKeyAndRepeatsNothing("4.7.1", "4.9.7", "5.5.1");
+    }
+
+    @Test
     void asynchronousSendsLeaveABusyBrokerAndOperatorsAreTold() throws Exception {
         // A broker without a free write buffer refuses every send as SYSTEM_BUSY.
         StockBroker busy = BrokerScenario.awaitRegistered(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs a 4.7.1 producer with the agent against stock brokers that hang, are busy or close its connection.
+ * Runs a 4.7.1 producer with the agent against stock brokers that hang, restart, are busy or close its connection.
  * {@code SickBrokerE2E} has the other clients and faults, and the times.
  */
 @Timeout(600)
@@ -113,12 +113,22 @@ final class SickBrokerIT {
         assertStartedOnce(application);
     }
 
+    @Test
+    void aRestartBetweenTwoPollsMovesNoKeyAndRepeatsNothing() throws Exception {
+        new ShortFaults(servers, lab).assertThatARestartMovesNoKeyAndRepeatsNothing("4.7.1");
+    }
+
+    @Test
+    void aSendThatWaitsOnAClosedConnectionIsStoredOnce() throws Exception {
+        new ShortFaults(servers, lab).assertThatAClosedConnectionAddsNoCopy("4.7.1", 1, toBrokerA);
+    }
+
     /**
      * Keyed sends are neither moved nor retried, so they show how a wait ends. By itself the client lets them time out.
      * Their timeout is long, so that they still wait when the agent of a busy machine sees the close.
      */
     @Test
-    void aSendThatWaitsOnAClosedConnectionFailsBeforeItsTimeout() throws Exception {
+    void withResendAfterASendThatWaitsOnAClosedConnectionFailsBeforeItsTimeout() throws Exception {
         StockApplication application =
                 startProducer("resendAfter=30s", SendMode.ORDERED, TOPIC, "-Dlab.sendMillis=60000");
         awaitSendsTo(application, TOPIC, "broker-a", "broker-b");

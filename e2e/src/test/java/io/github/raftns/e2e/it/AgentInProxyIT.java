@@ -8,11 +8,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 final class AgentInProxyIT {
     @Test
-    void theProxyGetsPushedRoutesAndAvoidsAPausedBroker() throws Exception {
+    void theProxyGetsPushedRoutesAvoidsAPausedBrokerAndMovesNoMessageGroup() throws Exception {
         try (Lab lab = Lab.open("agent-in-proxy")) {
             ProxyScenario scenario = new ProxyScenario(lab, "5.5.0", 1);
             scenario.aNewTopicAndANewBrokerReachTheProxy();
             scenario.onlyOrdinarySendsAvoidAPausedBroker();
+            scenario.aKilledBrokerKeepsItsMessageGroupsUntilTheProxyPolls();
         }
     }
 }

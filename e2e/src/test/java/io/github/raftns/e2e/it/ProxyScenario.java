@@ -21,6 +21,7 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockProxy;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -63,6 +64,7 @@ public final class ProxyScenario {
                 lab,
                 ProxySpec.of(release, cluster.nameServers())
                         .withoutTimers()
+                        .reportingRouteAges()
                         .withProcess(process -> process.withAgent("exclude=excluded*")));
         awaitState(
                 proxy.process(),
@@ -102,6 +104,7 @@ public final class ProxyScenario {
     /** This is the first step. */
     public void aNewTopicAndANewBrokerReachTheProxy() throws IOException {
         awaitFailures(ORDINARY);
+        long cached = System.currentTimeMillis();
         proxy.cacheMessageType(ORDINARY);
         await("the proxy to cache that there is no route")
                 .atMost(TIMEOUT)
@@ -116,6 +119,10 @@ public final class ProxyScenario {
         awaitMessageFrom("broker-b");
 
         assertThat(proxy.route(EXCLUDED_AND_NEW)).isEmpty();
+        awaitState(
+                proxy.process(),
+                "an age of the route that still counts from the proxy's own lookup",
+                () -> proxy.routeAgeSeconds(ORDINARY) >= (System.currentTimeMillis() - cached) / 1_000);
     }
 
     public void onlyOrdinarySendsAvoidAPausedBroker() throws InterruptedException {
@@ -129,6 +136,19 @@ public final class ProxyScenario {
         assertThat(proxy.process().agentLog())
                 .anyMatch(line -> line.contains("avoids broker-b at " + b.address()))
                 .noneMatch(line -> line.contains("could not") && !line.contains("remoting.exception."));
+    }
+
+    /** This leaves {@code broker-b} dead. */
+    public void aKilledBrokerKeepsItsMessageGroupsUntilTheProxyPolls() throws InterruptedException {
+        b.process().kill();
+        for (HostPort node : cluster.addresses()) {
+            await("the route to lose the broker")
+                    .atMost(TIMEOUT)
+                    .until(() -> !RawClient.route(node, FIFO, TIMEOUT).body().contains("broker-b"));
+        }
+        awaitOnlySuccesses(List.of(ORDINARY));
+
+        assertThat(proxy.route(FIFO)).contains("broker-a", "broker-b");
     }
 
     private void awaitMessageFrom(String broker) {

@@ -46,6 +46,16 @@ public final class TcpRelay implements AutoCloseable {
         isSilent = Set.copyOf(sockets)::contains;
     }
 
+    /** Lets the server carry out the requests of the present connections, and drops its replies. */
+    public void silencePresentReplies() {
+        Set<Socket> present = Set.copyOf(sockets);
+        isSilent = socket -> present.contains(socket) && !facesClient(socket);
+    }
+
+    private boolean facesClient(Socket socket) {
+        return socket.getLocalSocketAddress().equals(listener.getLocalSocketAddress());
+    }
+
     /** As a firewall does that drops packets. */
     public void silenceAll() {
         isSilent = socket -> true;
@@ -63,7 +73,7 @@ public final class TcpRelay implements AutoCloseable {
     /** Writes bytes to each client, as if the server had sent them. */
     public void sendToClients(byte[] bytes) throws IOException {
         for (Socket socket : Set.copyOf(sockets)) {
-            if (socket.getLocalSocketAddress().equals(listener.getLocalSocketAddress()) && !socket.isOutputShutdown()) {
+            if (facesClient(socket) && !socket.isOutputShutdown()) {
                 try {
                     socket.getOutputStream().write(bytes);
                 } catch (SocketException clientHasGone) {
