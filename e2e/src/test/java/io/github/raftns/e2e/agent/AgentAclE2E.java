@@ -54,7 +54,7 @@ final class AgentAclE2E {
     @Test
     void aTopicThatTheOlderAclRefusesWithASystemErrorAvoidsNothing() throws Exception {
         try (Lab lab = Lab.open("agent-older-acl")) {
-            RaftnsCluster cluster = TwoBrokers.startNodeThatNeverFences(lab);
+            RaftnsCluster cluster = TwoBrokers.startCluster(lab, 1);
             Path home = lab.directory("acl-home");
             StockHome.addLogbackFiles(home);
             Files.writeString(home.resolve("conf/plain_acl.yml"), ACCOUNTS);
@@ -83,7 +83,7 @@ final class AgentAclE2E {
     @Test
     void underAclTwoAForbiddenTopicAvoidsNothingAndProbesAndHeartbeatsGetThrough() throws Exception {
         try (Lab lab = Lab.open("agent-acl")) {
-            RaftnsCluster cluster = TwoBrokers.startNodeThatNeverFences(lab);
+            RaftnsCluster cluster = TwoBrokers.startCluster(lab, 1);
             String node = cluster.nameServers();
             StockBroker b = startBrokers(lab, cluster, RocketmqVersion.V5_5_0, spec -> spec.withAclTwo(SUPER_USER));
             MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0).signWith(SUPER_USER);

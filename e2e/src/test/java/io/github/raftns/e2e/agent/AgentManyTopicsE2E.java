@@ -35,7 +35,7 @@ final class AgentManyTopicsE2E {
     @Test
     void routesArePushedAndAHungBrokerIsAvoided() throws Exception {
         try (Lab lab = Lab.open("agent-many-topics")) {
-            RaftnsCluster cluster = TwoBrokers.startNodeThatNeverFences(lab);
+            RaftnsCluster cluster = TwoBrokers.startCluster(lab, 1);
             StockBroker a = startBroker(lab, "broker-a", cluster);
             StockBroker b = startBroker(lab, "broker-b", cluster);
             BrokerScenario.createTopic(a, TOPIC);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Hangs a broker together with the leader, which every application uses, under all kinds of producer and consumer. The
- * clients have their default timers.
+ * clients have their default timers, and all topics are unordered.
  */
 @Tag(Group.FAULTS)
 @Timeout(600)
@@ -58,6 +58,7 @@ final class AgentOutageE2E {
                     3,
                     (name, nodes) -> BrokerSpec.master(RocketmqVersion.V5_5_0, name, nodes)
                             .withFirstTransactionCheckAfter(Duration.ofSeconds(5)));
+            servers.cluster().nameUnorderedTopics("*");
             RaftnsNode hung = servers.cluster().awaitLeader(AgentScenario.TIMEOUT);
             RaftnsNode healthy = servers.cluster().without(hung).nodes().get(0);
             String shared = servers.newTopic(servers.a(), servers.b());

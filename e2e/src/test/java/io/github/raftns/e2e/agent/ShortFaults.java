@@ -20,6 +20,7 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,41 +110,57 @@ record ShortFaults(TwoBrokers servers, Lab lab) {
     }
 
     /**
-     * Closes the connections to a broker that has stored messages, but whose replies have not arrived. The sends have a
-     * long timeout, since a 4.x client by itself sometimes retries just as that ends.
+     * Closes the connections to a broker that has stored messages, but whose replies have not arrived. A 4.x client by
+     * itself retries those sends if another request meets the close, and sometimes just as their time ends. So the
+     * producers have no timers and a long timeout, and the close comes only when they avoid the broker.
      *
      * @param copiesMax how often this client stores such a message without the agent
      */
-    void assertThatAClosedConnectionAddsNoCopy(String client, int copiesMax, TcpRelay toOneBroker)
+    void assertThatAClosedConnectionAddsNoCopy(String client, int copiesMax, TcpRelay relay, String relayedBroker)
             throws IOException, InterruptedException {
         String topic = servers.newTopic(servers.a(), servers.b());
-        StockApplication application = startReady(
+        StockApplication consumer = startReady(
                 lab,
                 servers.application(client)
                         .withAgent()
                         // A broker forgets a consumer with its connection, until the next heartbeat.
-                        .withFlags("-Dlab.sendMillis=120000", "-Dlab.timerMillis=1000")
-                        .sending(SendMode.SYNC, topic, PER_SECOND)
-                        .sending(SendMode.ASYNC, topic, PER_SECOND)
+                        .withFlags("-Dlab.timerMillis=1000")
                         .consuming(ConsumeMode.PUSH, topic, topic));
-        awaitSendsTo(application, topic, "broker-a", "broker-b");
-        awaitAllConsumed(application, application);
+        StockApplication producer = startReady(
+                lab,
+                servers.application(client)
+                        .withAgent()
+                        .readingMBean()
+                        .withFlags("-Dlab.sendMillis=120000")
+                        .sending(SendMode.SYNC, topic, PER_SECOND)
+                        .sending(SendMode.ASYNC, topic, PER_SECOND));
+        awaitSendsTo(producer, topic, "broker-a", "broker-b");
+        awaitAllConsumed(producer, consumer);
+        awaitSendsTo(producer, topic, "broker-a", "broker-b");
 
-        toOneBroker.silencePresentReplies();
-        application.awaitMoreSends(24);
-        toOneBroker.endPresentConnections();
-        awaitSendsTo(application, topic, "broker-a", "broker-b");
+        relay.silencePresentReplies();
+        awaitState(
+                producer,
+                "the avoidance",
+                () -> producer.status("AvoidedBrokers").contains(relayedBroker));
+        producer.awaitMoreSends(12);
+        relay.endPresentConnections();
+        awaitSendsTo(producer, topic, "broker-a", "broker-b");
         // A closed pull is repeated after 3 s, and one that times out only after 30 s.
-        awaitAllConsumed(application, application, System.currentTimeMillis());
+        awaitAllConsumed(producer, consumer, System.currentTimeMillis());
 
+        List<Receipt> reads = consumer.receipts();
         Map<String, String> acknowledgedBy =
-                application.sends().stream().collect(Collectors.toMap(Send::id, Send::broker));
-        assertThat(application.receipts())
+                producer.sends().stream().collect(Collectors.toMap(Send::id, Send::broker));
+        assertThat(reads)
                 .as("the reads, among which are messages whose reply was lost")
-                .anyMatch(read -> !read.broker().equals(acknowledgedBy.get(read.id())));
-        Map<String, Long> copies =
-                application.receipts().stream().collect(Collectors.groupingBy(Receipt::id, Collectors.counting()));
-        assertThat(copies.values()).as("the copies of each message").allMatch(count -> count <= copiesMax);
-        assertStartedOnce(application);
+                .anyMatch(read -> read.broker().equals(relayedBroker)
+                        && !relayedBroker.equals(acknowledgedBy.get(read.id())));
+        Map<String, Long> copies = reads.stream().collect(Collectors.groupingBy(Receipt::id, Collectors.counting()));
+        assertThat(Collections.max(copies.values()))
+                .as("the most copies of one message")
+                .isLessThanOrEqualTo(copiesMax);
+        assertStartedOnce(producer);
+        assertStartedOnce(consumer);
     }
 }

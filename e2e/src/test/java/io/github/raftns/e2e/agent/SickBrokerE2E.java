@@ -1,6 +1,5 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
@@ -23,8 +22,6 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
-import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
@@ -167,8 +164,10 @@ final class SickBrokerE2E {
 
     private void assertReadsWithoutDelayThroughAFence(TwoBrokers used, String client) throws Exception {
         List<String> topics = List.of(used.newTopic(used.a(), used.b()), used.newTopic(used.a(), used.b()));
-        ApplicationSpec spec =
-                ApplicationSpec.of(client, used.cluster().nameServers()).withAgent();
+        used.cluster().nameUnorderedTopics(topics.toArray(String[]::new));
+        ApplicationSpec spec = ApplicationSpec.of(client, used.cluster().nameServers())
+                .withAgent()
+                .pollingEvery(Duration.ofSeconds(1)); // only that poll brings a route without the broker
         for (String topic : topics) {
             spec = spec.sending(SendMode.SYNC, topic, PER_SECOND).consuming(ConsumeMode.PUSH, topic, topic);
         }
@@ -197,25 +196,26 @@ final class SickBrokerE2E {
                                 < 1_000);
     }
 
-    /** The hung broker stays writable for the ordered topic, so there only the agent keeps free sends from it. */
+    /** The hung broker stays writable except for the unordered topic, so elsewhere only the agent keeps free sends from it. */
     @ParameterizedTest
     @ValueSource(strings = {"4.7.1", "5.5.1"})
-    void aLongHangCostsAFreeProducerAtMostFiveSendsAndMovesNoKeyOfAnOrderedTopic(String client) throws Exception {
-        String unmarked = servers.newTopic(servers.a(), servers.b());
-        String ordered = newOrderedTopic();
-        String keyed = newOrderedTopic();
-        List<String> free = List.of(unmarked, ordered);
+    void aLongHangCostsAFreeProducerAtMostFiveSendsAndMovesNoKey(String client) throws Exception {
+        String unordered = servers.newTopic(servers.a(), servers.b());
+        String ordinary = servers.newTopic(servers.a(), servers.b());
+        String keyed = servers.newTopic(servers.a(), servers.b());
+        servers.cluster().nameUnorderedTopics(unordered);
+        List<String> free = List.of(unordered, ordinary);
         StockApplication application = startReady(
                 lab,
                 ApplicationSpec.of(client, servers.cluster().nameServers())
                         .withAgent()
-                        .sending(SendMode.SYNC, unmarked, 10)
-                        .sending(SendMode.SYNC, ordered, 10)
+                        .sending(SendMode.SYNC, unordered, 10)
+                        .sending(SendMode.SYNC, ordinary, 10)
                         .sending(SendMode.ORDERED, keyed, 10));
         free.forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
 
         long paused = pause(servers.b());
-        servers.awaitWritable(unmarked, servers.b(), false);
+        servers.awaitWritable(unordered, servers.b(), false);
         long late = paused + 21_000; // the agent forgets a sickness after 20 s without evidence
         String failed = "";
         awaitSendsTo(application, keyed, late, "broker-a", failed);
@@ -228,16 +228,6 @@ final class SickBrokerE2E {
                     .hasSizeLessThanOrEqualTo(5);
         }
         assertStartedOnce(application);
-    }
-
-    private static String newOrderedTopic() throws IOException {
-        String topic = servers.newTopic(servers.a(), servers.b());
-        Map<String, String> item =
-                Map.of("namespace", "ORDER_TOPIC_CONFIG", "key", topic, "value", "broker-a:4;broker-b:4");
-        assertThat(RawClient.ask(servers.cluster().nodes().get(0).address(), RequestCode.PUT_KV, item, TIMEOUT)
-                        .code())
-                .isZero();
-        return topic;
     }
 
     @Test

@@ -52,7 +52,7 @@ final class SickBrokerIT {
     @BeforeAll
     static void startServers() throws IOException, InterruptedException {
         serversLab = Lab.open("sick-broker-servers");
-        RaftnsCluster cluster = TwoBrokers.startNodeThatNeverFences(serversLab);
+        RaftnsCluster cluster = TwoBrokers.startCluster(serversLab, 1);
         servers = new TwoBrokers(
                 serversLab,
                 cluster,
@@ -120,7 +120,7 @@ final class SickBrokerIT {
 
     @Test
     void aSendThatWaitsOnAClosedConnectionIsStoredOnce() throws Exception {
-        new ShortFaults(servers, lab).assertThatAClosedConnectionAddsNoCopy("4.7.1", 1, toBrokerA);
+        new ShortFaults(servers, lab).assertThatAClosedConnectionAddsNoCopy("4.7.1", 1, toBrokerA, "broker-a");
     }
 
     /**

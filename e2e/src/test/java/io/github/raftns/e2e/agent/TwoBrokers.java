@@ -20,7 +20,6 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RouteText;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -50,11 +49,6 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, BrokerPair pair) {
 
     static RaftnsCluster startCluster(Lab lab, int nodes) throws InterruptedException {
         return ready(lab, NameServerSpec.raftns().count(nodes));
-    }
-
-    /** Under this node, only the agent's own evidence moves sends away from a hung broker. */
-    static RaftnsCluster startNodeThatNeverFences(Lab lab) throws InterruptedException {
-        return ready(lab, NameServerSpec.raftns().with(Map.of("raft.fenceAfter", "0s")));
     }
 
     private static RaftnsCluster ready(Lab lab, NameServerSpec nodes) throws InterruptedException {

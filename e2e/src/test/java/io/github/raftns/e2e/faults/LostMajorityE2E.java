@@ -60,12 +60,10 @@ final class LostMajorityE2E {
                                     "5.5.1", cluster.nodes().get(0).address().toString())),
                     "raftns, client of any node",
                     startProducer(lab, ApplicationSpec.of("5.5.1", cluster.nameServers())),
-                    "raftns with the agent, and no polling",
+                    "raftns with the agent",
                     startProducer(
                             lab,
-                            ApplicationSpec.of("5.5.1", cluster.nameServers())
-                                    .withAgent()
-                                    .withoutTimers()));
+                            ApplicationSpec.of("5.5.1", cluster.nameServers()).withAgent()));
             RaftnsNode last = cluster.nodes().get(0);
 
             cluster.without(last).killAll();

@@ -26,12 +26,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Runs RocketMQ's proxy with the agent, in cluster mode. The nodes never fence, the proxy never refreshes its caches, and
+ * Runs RocketMQ's proxy with the agent, in cluster mode. No topic is unordered, the proxy never refreshes its caches, and
  * the gRPC producer never retries, so only the agent can bring a change.
  */
 public final class ProxyScenario {
@@ -53,7 +52,7 @@ public final class ProxyScenario {
     private final StockApplication application;
 
     public ProxyScenario(Lab lab, String release, int nodes) throws InterruptedException, IOException {
-        cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup(), Map.of("raft.fenceAfter", "0s"));
+        cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup());
         cluster.awaitReady(TIMEOUT);
         a = startBroker(lab, "broker-a");
         b = startBroker(lab, "broker-b");

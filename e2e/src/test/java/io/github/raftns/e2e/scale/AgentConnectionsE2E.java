@@ -25,8 +25,10 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Checks that a node answers ten thousand applications with the agent, and that all learn of a fence within 2 s, or
- * three times that in the short form. The time runs from the leader's decision until the last application has looked up
- * the last of its topics. The node's CPU time depends on the machine, so only the long form bounds it.
+ * three times that in the short form. All topics are unordered, so the fence changes their routes.
+ *
+ * <p>The time runs from the leader's decision until the last application has looked up the last of its topics. The
+ * node's CPU time depends on the machine, so only the long form bounds it.
  */
 @Tag(Group.SCALE)
 @Timeout(300)
@@ -47,6 +49,7 @@ final class AgentConnectionsE2E {
     void tenThousandAgentsAreAnsweredAndAllLearnOfAFence() throws Exception {
         try (Lab lab = Lab.open("agent-connections")) {
             RaftnsNode node = WatchersE2E.startNode(lab);
+            node.nameUnorderedTopics("*");
             try (Broker healthy = new Broker(node, "healthy");
                     Broker hanging = new Broker(node, HANGING);
                     ManyAgents agents = new ManyAgents(TOPICS)) {

@@ -5,10 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.model.UnorderedTopics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -238,14 +235,9 @@ public final class RaftnsCluster {
         return newest;
     }
 
-    /** Writes what {@code ns topics unordered --add} writes, through the first node. Every release stores it. */
+    /** Names them through the first node. */
     public void nameUnorderedTopics(String... patterns) {
-        for (String pattern : patterns) {
-            RawClient.require(
-                    nodes.getFirst().address(),
-                    RequestCode.PUT_KV,
-                    Map.of("namespace", UnorderedTopics.NAMESPACE.value(), "key", pattern, "value", ""));
-        }
+        nodes.getFirst().nameUnorderedTopics(patterns);
     }
 
     /** Fails unless {@code ns verify} finds equal digests on all nodes. */

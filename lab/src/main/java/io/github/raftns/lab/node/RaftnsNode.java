@@ -6,7 +6,10 @@ import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.AdminEndpoint;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -173,6 +176,16 @@ public final class RaftnsNode {
 
     public HostPort address() {
         return new HostPort(ports.host(), ports.remotingPort());
+    }
+
+    /** Writes what {@code ns topics unordered --add} writes. Every release stores it. */
+    public void nameUnorderedTopics(String... patterns) {
+        for (String pattern : patterns) {
+            RawClient.require(
+                    address(),
+                    RequestCode.PUT_KV,
+                    Map.of("namespace", UnorderedTopics.NAMESPACE.value(), "key", pattern, "value", ""));
+        }
     }
 
     public HostPort controllerAddress() {
