@@ -88,7 +88,8 @@ final class ClosedConnectionE2E {
     @CsvSource({"4.7.1, 1", "4.9.7, 1", "5.5.1, 2"})
     void byDefaultTheAgentAddsNoCopyOfAMessage(String client, int copiesMax) throws Exception {
         try (Lab lab = Lab.open("closed-connection")) {
-            new ShortFaults(servers, lab).assertThatAClosedConnectionAddsNoCopy(client, copiesMax, toBrokerB, "broker-b");
+            new ShortFaults(servers, lab)
+                    .assertThatAClosedConnectionAddsNoCopy(client, copiesMax, toBrokerB, "broker-b");
         }
     }
 

@@ -154,8 +154,8 @@ record ShortFaults(TwoBrokers servers, Lab lab) {
                 producer.sends().stream().collect(Collectors.toMap(Send::id, Send::broker));
         assertThat(reads)
                 .as("the reads, among which are messages whose reply was lost")
-                .anyMatch(read -> read.broker().equals(relayedBroker)
-                        && !relayedBroker.equals(acknowledgedBy.get(read.id())));
+                .anyMatch(read ->
+                        read.broker().equals(relayedBroker) && !relayedBroker.equals(acknowledgedBy.get(read.id())));
         Map<String, Long> copies = reads.stream().collect(Collectors.groupingBy(Receipt::id, Collectors.counting()));
         assertThat(Collections.max(copies.values()))
                 .as("the most copies of one message")
