@@ -52,7 +52,7 @@ record ShortFaults(TwoBrokers servers, Lab lab) {
         try {
             for (Application application : applications) {
                 servers.awaitWritable(application.keyed(), servers.b(), false);
-                servers.a().createTopic(application.keyed(), 2, "");
+                servers.a().createTopic(application.keyed(), 8, "");
                 assertThatOnlyFreeSendsLeft(application, killed);
             }
         } finally {
