@@ -167,7 +167,7 @@ final class NodeGauges {
                 () -> parts.core.lostBrokers().of(parts.views.view()).size());
         metrics.gauge(
                 "raftns.broker.names.without.master",
-                "Broker names of which routes show only slaves",
+                "Broker names of which only slaves are live",
                 () -> parts.views.view().groups().stream()
                         .filter(GroupView::lacksMaster)
                         .count());

@@ -97,6 +97,10 @@ class SilentMasterIT {
 
             assertThat(ns.run("topics", "unordered", "--remove", "clikcs", "--json"))
                     .isEqualTo("[{\"pattern\":\"logs-*\",\"topics\":2}]\n");
+
+            ns.run("config", "set", "enableAllTopicList", "false");
+            assertThat(ns.run("topics", "unordered", "--add", "clicks", "--json"))
+                    .contains("not counted", "[{\"pattern\":\"clicks\"},{\"pattern\":\"logs-*\"}]");
         }
     }
 }

@@ -97,7 +97,7 @@ public final class ExplainCommand implements Callable<Integer> {
             table.printTo(ns.out());
             printOrderMark(ns, explanation.getOrderMark());
             if (explanation.getUnordered()) {
-                ns.print("The topic is named as unordered, so its sends move away from a hung master.");
+                ns.print("The topic is named as unordered, so its sends may move away from a hung master.");
             }
         }
         explanation.getFindingsList().forEach(finding -> print(finding, now));

@@ -1,5 +1,7 @@
 package io.github.raftns.cli.command.topics;
 
+import java.util.Optional;
+import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
@@ -66,7 +68,7 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
             NameServer cluster = reading.of(client);
             SortedSet<String> patterns =
                     new TreeSet<>(cluster.kv(NAMESPACE).value().keySet());
-            Set<TopicName> topics = cluster.topics().value();
+            Optional<Set<TopicName>> topics = topics(ns, cluster);
             for (String pattern : removed) {
                 checkRemoval(pattern, patterns);
             }
@@ -80,9 +82,20 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
                 patterns.remove(pattern);
             }
             print(ns, patterns, topics);
-            warn(ns, new UnorderedTopics(patterns), topics);
+            topics.ifPresent(all -> warnOfUnmatched(ns, all));
+            warnOfStillMatched(ns, new UnorderedTopics(patterns));
         }
         return 0;
+    }
+
+    /** Returns empty if the cluster does not list its topics, as with {@code enableAllTopicList=false}. */
+    private static Optional<Set<TopicName>> topics(NsContext ns, NameServer cluster) {
+        try {
+            return Optional.of(cluster.topics().value());
+        } catch (NameServerException unlisted) {
+            ns.note("the matching topics are not counted, because the nodes do not list them: " + unlisted.getMessage());
+            return Optional.empty();
+        }
     }
 
     private void checkRemoval(String pattern, Set<String> patterns) throws CliFailure {
@@ -99,25 +112,28 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
         }
     }
 
-    private void warn(NsContext ns, UnorderedTopics unordered, Set<TopicName> topics) {
+    private void warnOfUnmatched(NsContext ns, Set<TopicName> topics) {
         List<String> names = topics.stream().map(TopicName::value).toList();
         added.stream()
                 .filter(pattern -> matches(pattern, topics) == 0)
                 .forEach(pattern -> ns.note(
                         "warning: '" + pattern + "' matches no topic yet" + Suggestions.question(pattern, names)));
+    }
+
+    private void warnOfStillMatched(NsContext ns, UnorderedTopics unordered) {
         removed.stream()
                 .filter(pattern -> unordered.includes(new TopicName(pattern)))
                 .forEach(pattern -> ns.note("warning: another pattern in the list still matches '" + pattern + "'"));
     }
 
-    private static void print(NsContext ns, Set<String> patterns, Set<TopicName> topics) {
+    private static void print(NsContext ns, Set<String> patterns, Optional<Set<TopicName>> topics) {
         if (ns.json()) {
             Json.print(ns.out(), json -> {
                 json.writeStartArray();
                 for (String pattern : patterns) {
                     json.writeStartObject();
                     json.writeStringProperty("pattern", pattern);
-                    json.writeNumberProperty("topics", matches(pattern, topics));
+                    topics.ifPresent(all -> json.writeNumberProperty("topics", matches(pattern, all)));
                     json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -126,7 +142,7 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
             ns.print("No topic is named as unordered, so a hung master stays writable in every route.");
         } else {
             Table table = new Table("PATTERN", "TOPICS");
-            patterns.forEach(pattern -> table.row(pattern, matches(pattern, topics)));
+            patterns.forEach(pattern -> table.row(pattern, topics.map(all -> Long.toString(matches(pattern, all))).orElse("")));
             table.printTo(ns.out());
         }
     }

@@ -136,13 +136,10 @@ final class ViewEdit {
             GroupView fresh = edit.freeze(Objects.requireNonNullElseGet(
                     failoverGroups.get(edit.name()), () -> FailoverGroup.absent(edit.name())));
             nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
-            BrokerGroupSummary oldSummary = old == null ? null : old.summary();
-            BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
             BrokerGroupSummary oldListed = old == null ? null : old.listed();
             BrokerGroupSummary freshListed = fresh == null ? null : fresh.listed();
-            summariesChanged |= !Objects.equals(oldSummary, freshSummary) || !Objects.equals(oldListed, freshListed);
-            presenceChanged |=
-                    (oldSummary == null) != (freshSummary == null) || (oldListed == null) != (freshListed == null);
+            summariesChanged |= !Objects.equals(oldListed, freshListed);
+            presenceChanged |= (oldListed == null) != (freshListed == null);
             brokerCount += (fresh == null ? 0 : fresh.replicas().size())
                     - (old == null ? 0 : old.replicas().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
