@@ -17,6 +17,12 @@ public interface Consumers {
     /** Makes push consumers send their subscription with each pull, or restores their own setting. */
     void postSubscriptions(boolean posts);
 
+    /**
+     * Keeps an instance with producers from closing a connection on which a request times out, or restores its setting.
+     * It would retry the sends that wait there, although the broker may store them.
+     */
+    void keepConnections(boolean keeps);
+
     /** Wakes the client's own rebalance thread. */
     void rebalance();
 

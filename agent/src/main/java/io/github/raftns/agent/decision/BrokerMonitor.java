@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * Shares the {@link BrokerHealth} of each broker among all producers of the process. A broker is known by its address,
  * so a new master begins as healthy. Thread-safe.
  *
- * <p>A broker without writable queues is forgotten, so it counts as healthy after its fence. For an ordered topic a
- * hung broker stays writable. It gets no trials, but keyed sends still go to it.
+ * <p>A broker without writable queues is forgotten, so it counts as healthy when it is opened again. A hung broker
+ * stays writable unless the topic is unordered. It gets no trials, but keyed sends still go to it.
  */
 final class BrokerMonitor implements BrokerHealth.Listener {
     /** A broker of which no instance has had a writable queue for so many polls is forgotten. */

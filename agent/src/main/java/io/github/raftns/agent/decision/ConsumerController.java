@@ -59,6 +59,7 @@ final class ConsumerController implements PartController {
         facts.now = TimeUnit.NANOSECONDS.toMillis(part.agent.nanoClock.getAsLong() - startNanos);
         facts.isHeartbeatInFlight = !heartbeatTask.isIdle();
         facts.isHeartbeatOutdated = isHeartbeatOutdated;
+        facts.isQueryInFlight = !offsetTask.isIdle() || !popTask.isIdle();
         Map<String, RouteSummary> latest = consumers.routes(facts.servedTopics);
         if (!latest.equals(routes)) {
             facts.changedAt = facts.now;
@@ -80,6 +81,7 @@ final class ConsumerController implements PartController {
     public void poll() {
         ConsumerRules.Needs needs = ConsumerRules.needs(facts);
         consumers.postSubscriptions(needs.postedSubscriptions);
+        consumers.keepConnections(needs.keptConnections);
         if (needs.step == Step.REBALANCE) {
             consumers.rebalance();
         } else if (needs.step != Step.NOTHING) {
@@ -105,6 +107,7 @@ final class ConsumerController implements PartController {
     public void stop() {
         isActive = false;
         consumers.postSubscriptions(false);
+        consumers.keepConnections(false);
     }
 
     /**

@@ -32,6 +32,7 @@ final class ConsumerRules {
         int heartbeatsSinceNewBroker = 2;
         boolean isHeartbeatInFlight;
         boolean isHeartbeatOutdated;
+        boolean isQueryInFlight;
         boolean hasOnlyPopConsumers;
         Set<String> servedTopics = Collections.emptySet();
         Set<String> topicsLackingOffset = Collections.emptySet();
@@ -52,6 +53,7 @@ final class ConsumerRules {
     static final class Needs {
         Step step;
         boolean postedSubscriptions;
+        boolean keptConnections;
         final Set<String> storedOffsets = new HashSet<>();
         final Set<String> popQueries = new HashSet<>();
     }
@@ -73,6 +75,11 @@ final class ConsumerRules {
                     .filter(facts.servedTopics::contains)
                     .forEach(needs.popQueries::add);
         }
+        // Each of these steps may time out at a hung broker. Rebalances have ended when the subscriptions are settled.
+        needs.keptConnections = needs.postedSubscriptions
+                || facts.isQueryInFlight
+                || !needs.storedOffsets.isEmpty()
+                || !needs.popQueries.isEmpty();
         return needs;
     }
 

@@ -40,12 +40,13 @@ final class RouteFilter {
         return withholds;
     }
 
-    /** A slave that acts for its master has that one's id, but takes no sends. A drained master keeps its address. */
+    /**
+     * A slave that acts for its master has that one's id, but takes no sends. A route does not tell it from the new master
+     * of a drained broker, which is thus withheld too.
+     */
     private static boolean losesMaster(String name, RouteMasters cached, RouteMasters found) {
-        if (!cached.address(name).isPresent() || found.address(name).equals(cached.address(name))) {
-            return false;
-        }
-        return !found.address(name).isPresent() || (cached.isWritable(name) && !found.isWritable(name));
+        boolean hasNewMaster = found.address(name).isPresent() && found.isWritable(name);
+        return cached.address(name).isPresent() && !found.address(name).equals(cached.address(name)) && !hasNewMaster;
     }
 
     /** Returns the addresses of the masters that have returned to a withheld route since the last call. */

@@ -29,6 +29,8 @@ final class ClientConsumers implements Consumers {
     private final ConsumerMembers members;
     private final BroadcastOffsets offsets;
     private final ClusteringOffsets clusteringOffsets;
+    private final Object remotingSettings;
+    private boolean hasTurnedOffClosing;
 
     /** Holds the running consumers whose setting the agent has turned on. One that was shut down cannot start again. */
     private Set<Object> changedSettings = Collections.emptySet();
@@ -39,6 +41,7 @@ final class ClientConsumers implements Consumers {
         this.members = client.members.part(ConsumerMembers.class, ConsumerMembers::new);
         this.offsets = new BroadcastOffsets(members, guard);
         this.clusteringOffsets = new ClusteringOffsets(members, client.instance, guard);
+        this.remotingSettings = get(members.nettyClientConfig, client.newRemotingClient().client);
     }
 
     @Override
@@ -70,6 +73,19 @@ final class ClientConsumers implements Consumers {
         changedSettings.forEach(settings -> call(members.setPostSubscriptionWhenPull, settings, posts));
         if (!posts) {
             changedSettings = Collections.emptySet();
+        }
+    }
+
+    /** Clients have that setting on from 4.9.1. */
+    @Override
+    public void keepConnections(boolean keeps) {
+        boolean turnsOff = keeps
+                && (hasTurnedOffClosing
+                        || Reflection.<Boolean>get(members.clientCloseSocketIfTimeout, remotingSettings))
+                && !client.applicationProducers(members.producerTable).isEmpty();
+        if (turnsOff != hasTurnedOffClosing) {
+            Reflection.set(members.clientCloseSocketIfTimeout, remotingSettings, !turnsOff);
+            hasTurnedOffClosing = turnsOff;
         }
     }
 

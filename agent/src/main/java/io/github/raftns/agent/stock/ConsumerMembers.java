@@ -44,6 +44,10 @@ final class ConsumerMembers extends Binding {
     final Optional<Method> getRebalanceResultFromBroker = popProcessQueueTable.map(
             table -> method(rebalance, "getRebalanceResultFromBroker", String.class, boolean.class));
 
+    final Field producerTable = field(type(INSTANCE), "producerTable");
+    final Field nettyClientConfig = field(type("remoting.netty.NettyRemotingClient"), "nettyClientConfig");
+    final Field clientCloseSocketIfTimeout = field(nettyClientConfig.getType(), "clientCloseSocketIfTimeout");
+
     ConsumerMembers(Binding copy) {
         super(copy);
     }

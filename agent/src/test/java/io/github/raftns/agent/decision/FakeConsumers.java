@@ -22,6 +22,7 @@ final class FakeConsumers implements Consumers {
     Predicate<String> startsAtZero = topic -> false;
     boolean pops;
     boolean postsSubscriptions;
+    boolean keepsConnections;
     boolean brokersReply = true;
     Runnable duringHeartbeat = () -> {};
 
@@ -38,6 +39,11 @@ final class FakeConsumers implements Consumers {
     @Override
     public void postSubscriptions(boolean posts) {
         postsSubscriptions = posts;
+    }
+
+    @Override
+    public void keepConnections(boolean keeps) {
+        keepsConnections = keeps;
     }
 
     @Override

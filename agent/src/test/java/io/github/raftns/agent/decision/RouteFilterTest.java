@@ -90,6 +90,14 @@ final class RouteFilterTest {
     }
 
     @Test
+    void anActingSlaveIsWithheldAlsoIfItsMasterWasClosedForSending() {
+        push("a:0:a1:6 b:0:b1:4");
+        RouteMasters closed = routes.atServer;
+        push("a:0:a1:6 b:0:b2:4");
+        assertThat(routes.cached).isSameAs(closed);
+    }
+
+    @Test
     void aBrokerThatHadNoMasterBeforeHoldsNoRouteBack() {
         routes.cached = route("a:0:a1:6 b:1:b2:6");
         push("a:0:a2:6 b:1:b2:6");
@@ -108,11 +116,13 @@ final class RouteFilterTest {
         client.run(4_000);
         assertThat(routes.heartbeats).isEmpty();
         assertThat(client.consumers.calls).isEmpty();
+        assertThat(client.consumers.keepsConnections).isFalse();
 
         push("a:0:a1:6 b:0:b1:6");
         client.run(4_000);
         assertThat(routes.heartbeats).containsOnly("b1");
         assertThat(client.consumers.calls).containsExactly("heartbeat", "heartbeat");
+        assertThat(client.consumers.keepsConnections).isTrue();
     }
 
     @Test

@@ -230,6 +230,33 @@ final class SickBrokerE2E {
         assertStartedOnce(application);
     }
 
+    /** These clients close a connection on which a heartbeat times out, and retry the sends that wait on it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"4.9.7", "5.5.1"})
+    void theStepsForAConsumerRepeatNoSendOfItsInstanceAtAPausedBroker(String client) throws Exception {
+        String topic = servers.newTopic(servers.a(), servers.b());
+        StockApplication application = startReady(
+                lab,
+                servers.application(client)
+                        .withAgent()
+                        .withFlags("-Drocketmq.client.name=shared", "-Dlab.sendMillis=120000")
+                        .sending(SendMode.SYNC, topic, PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, topic, topic));
+        awaitSendsTo(application, topic, "broker-a", "broker-b");
+
+        long paused = pause(servers.b());
+        servers.a().createTopic(topic, 8, "");
+        awaitSendsTo(application, topic, paused + 5_000, "broker-a"); // a heartbeat has timed out by then
+        long resumed = resumeBroker();
+        awaitSendsTo(application, topic, "broker-a", "broker-b");
+
+        assertThat(application.sends())
+                .as("the sends that waited at the paused broker")
+                .filteredOn(send -> send.startMillis() < resumed && send.endMillis() - send.startMillis() > 2_500)
+                .isNotEmpty()
+                .allMatch(send -> send.broker().equals("broker-b"));
+    }
+
     @Test
     void aRestartBetweenTwoPollsMovesNoKeyAndRepeatsNothing() throws Exception {
         new ShortFaults(servers, lab).assertThatARestartMovesNoKeyAndRepeatsNothing("4.7.1", "4.9.7", "5.5.1");
