@@ -60,12 +60,7 @@ final class Deployment {
             StockBroker.start(lab, master(AFFECTED).asSlave(1), files).awaitRegistered(addresses());
         }
         brokers.awaitRegistered(addresses());
-        for (String topic : part.unorderedTopics()) {
-            RawClient.require(
-                    address(Side.Server.RAFTNS),
-                    RequestCode.PUT_KV,
-                    Map.of("namespace", "UNORDERED_TOPICS", "key", topic, "value", "true"));
-        }
+        raftns.cluster().orElseThrow().nameUnorderedTopics(part.unorderedTopics().toArray(String[]::new));
         for (Side.Server server : Side.Server.values()) {
             markOrderedTopics(server);
             for (String topic : part.groupsOf(Workload.STATIC_TOPIC::equals)) {
