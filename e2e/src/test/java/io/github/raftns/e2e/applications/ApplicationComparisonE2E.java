@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.APPLICATIONS)
 @Timeout(900)
 final class ApplicationComparisonE2E {
-    /** The long form plays the trials of up to ten runs. */
-    private static final int TRIALS_SECONDS = 10 * 900;
+    /** The long form has a run for each of some twenty cells. */
+    private static final int TRIALS_SECONDS = 20 * 900;
 
     @Test
     void aBrokerPausesOnRocketmq4() throws Exception {

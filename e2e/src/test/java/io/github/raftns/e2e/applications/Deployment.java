@@ -60,7 +60,9 @@ final class Deployment {
             StockBroker.start(lab, master(AFFECTED).asSlave(1), files).awaitRegistered(addresses());
         }
         brokers.awaitRegistered(addresses());
-        raftns.cluster().orElseThrow().nameUnorderedTopics(part.unorderedTopics().toArray(String[]::new));
+        raftns.cluster()
+                .orElseThrow()
+                .nameUnorderedTopics(part.unorderedTopics().toArray(String[]::new));
         for (Side.Server server : Side.Server.values()) {
             markOrderedTopics(server);
             for (String topic : part.groupsOf(Workload.STATIC_TOPIC::equals)) {

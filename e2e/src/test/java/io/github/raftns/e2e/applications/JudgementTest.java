@@ -27,7 +27,7 @@ final class JudgementTest {
     private static final Side STOCK_WITH_AGENT = new Side(Side.Server.STOCK, Side.Agent.CURRENT);
     private static final Side RAFTNS_WITH_AGENT = new Side(Side.Server.RAFTNS, Side.Agent.CURRENT);
 
-    private static final Part TRIED = PAUSE.withDefaults().repeating(List.of(new Cell(Workload.FREE, Client.V5_5_1)));
+    private static final Part TRIED = PAUSE.withDefaults().repeating(new Cell(Workload.FREE, Client.V5_5_1));
 
     /** Each word is a message's id and a second. A key is named after its broker. */
     private static final String SENT = "a:0@99 b:0@99 a:1@110 b:1@126 b:2@130 a:2@150";
@@ -227,7 +227,7 @@ final class JudgementTest {
     @CsvSource({"PAUSE, TRANSACTIONAL, 3, 12", "PAUSE, BROADCASTING, 3, 12", "KILL, CLUSTERING, 12, 15"})
     void aRaceExcusesLateMessagesOnlyInASingleRun(Event event, Workload workload, int inEveryTrial, int inOneRun) {
         Part part = Part.of(event, Part.Releases.V5).withDefaults();
-        Part tried = part.repeating(List.of(new Cell(workload, Client.V5_5_1)));
+        Part tried = part.repeating(new Cell(workload, Client.V5_5_1));
         IntFunction<Outcome> late = count -> counting(Counts.Kind.LATE, count);
 
         assertThat(failsTrials(tried, late.apply(0), late.apply(inEveryTrial), 0, Trials.COUNT))
@@ -319,15 +319,14 @@ final class JudgementTest {
         assertThat(Judgement.failures(part, Map.of(cell, sides.apply(limit + 1))))
                 .hasSize(1);
         assertThat(Judgement.failures(PAUSE, Map.of(cell, sides.apply(limit)))).hasSize(1);
-        assertThat(failsTrials(
-                        part.repeating(List.of(cell)), withFigure.apply(0), withFigure.apply(limit), 0, Trials.COUNT))
+        assertThat(failsTrials(part.repeating(cell), withFigure.apply(0), withFigure.apply(limit), 0, Trials.COUNT))
                 .isTrue();
     }
 
     /** The first trials of each server are hit, with and without the agent. */
     private static boolean failsTrials(Part part, Outcome spared, Outcome hit, int stockHits, int raftnsHits) {
         Map<Cell, Map<Side, Outcome>> run = new HashMap<>();
-        for (Cell trial : part.repeated().getFirst().times(Trials.COUNT)) {
+        for (Cell trial : part.repeated().orElseThrow().times(Trials.COUNT)) {
             Outcome stock = trial.number() <= stockHits ? hit : spared;
             Outcome raftns = trial.number() <= raftnsHits ? hit : spared;
             run.put(

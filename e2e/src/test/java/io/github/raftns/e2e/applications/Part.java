@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,10 +18,15 @@ import java.util.stream.Stream;
  * @param agent what the sides with an agent run
  * @param hasSlave whether the affected master has a plain slave
  * @param hasDefaults whether clients and proxies run with their default settings
- * @param repeated the cells of which it plays {@link Trials}, in place of one of every cell
+ * @param repeated the cell of which it plays {@link Trials}, in place of one of every cell
  */
 record Part(
-        Event event, Releases releases, Side.Agent agent, boolean hasSlave, boolean hasDefaults, List<Cell> repeated) {
+        Event event,
+        Releases releases,
+        Side.Agent agent,
+        boolean hasSlave,
+        boolean hasDefaults,
+        Optional<Cell> repeated) {
     /** Divides the clients into two sets, because all together would overload two cores. */
     enum Releases {
         /** Clients of 4.7.1 and 4.9.7, and brokers of 4.9.7. */
@@ -32,7 +38,7 @@ record Part(
     private static final Pattern CHOSEN_CELLS = Pattern.compile(System.getProperty("raftns.applications.cells", ""));
 
     static Part of(Event event, Releases releases) {
-        return new Part(event, releases, Side.Agent.CURRENT, false, false, List.of());
+        return new Part(event, releases, Side.Agent.CURRENT, false, false, Optional.empty());
     }
 
     Part withAgent(Side.Agent other) {
@@ -47,8 +53,8 @@ record Part(
         return new Part(event, releases, agent, hasSlave, true, repeated);
     }
 
-    Part repeating(List<Cell> cells) {
-        return new Part(event, releases, agent, hasSlave, hasDefaults, cells);
+    Part repeating(Cell cell) {
+        return new Part(event, releases, agent, hasSlave, hasDefaults, Optional.of(cell));
     }
 
     static boolean hasChosenCells() {
@@ -64,10 +70,8 @@ record Part(
         String variant = (hasSlave ? "-slave" : "")
                 + (hasDefaults ? "-defaults" : "")
                 + (agent == Side.Agent.CURRENT ? "" : "-former-agent")
-                + (repeated.isEmpty()
-                        ? ""
-                        : "-trials-" + repeated.getFirst().workload() + "-"
-                                + repeated.getFirst().client());
+                + repeated.map(cell -> "-trials-" + cell.workload() + "-" + cell.client())
+                        .orElse("");
         return ("applications-" + event + "-" + releases + variant)
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '-');
@@ -85,11 +89,7 @@ record Part(
 
     /** In a pause, the copies of a send without a key are compared with those of a burst. So no choice leaves that out. */
     List<Cell> cells() {
-        List<Cell> played = repeated.isEmpty()
-                ? chosenCells()
-                : repeated.stream()
-                        .flatMap(cell -> cell.times(Trials.COUNT).stream())
-                        .toList();
+        List<Cell> played = repeated.map(cell -> cell.times(Trials.COUNT)).orElseGet(this::chosenCells);
         Stream<Cell> bursts = played.stream()
                 .filter(cell -> event.isPause()
                         && cell.workload().hasProducer()

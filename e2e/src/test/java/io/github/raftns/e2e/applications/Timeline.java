@@ -20,6 +20,8 @@ record Timeline(long eventMillis, long eventEndMillis) {
     static final int RESTART_PROXY_REFRESH_SECONDS = 40;
 
     private static final long RESTART_SETTLING_MILLIS = 12_000;
+    private static final long FIRST_TRIAL_LEAD_MILLIS = 48_000;
+    private static final long TRIAL_GAP_MILLIS = 2_000;
     private static final long LATE_START_MILLIS = 13_000;
     private static final long POLL_PERIOD_MILLIS = 30_000;
     private static final long FIRST_POLL_MILLIS = Long.getLong("raftns.applications.pollMillis", 12_000);
@@ -36,11 +38,15 @@ record Timeline(long eventMillis, long eventEndMillis) {
 
     /**
      * Returns when a cell starts on all sides. Its clients then poll their routes 12 to 21 s into the event, so none
-     * misses a fence. Starts take much processor time, so the cells start one after another, in three batches.
+     * misses a fence. Starts take much processor time, so the cells start one after another, in batches.
      */
     long startOf(Cell cell, Part part) {
         if (part.event() == Event.RESTART) {
             return startBeforeRestart(cell);
+        }
+        if (part.repeated().isPresent()) {
+            // Trials need no phase of their own, so they start far apart.
+            return eventMillis - FIRST_TRIAL_LEAD_MILLIS + part.cells().indexOf(cell) * TRIAL_GAP_MILLIS;
         }
         List<Cell> batch = part.cells().stream()
                 .filter(other -> ageAtPoll(other) == ageAtPoll(cell))
@@ -68,11 +74,14 @@ record Timeline(long eventMillis, long eventEndMillis) {
      */
     private static long ageAtPoll(Cell cell) {
         if (cell.client() == Client.GRPC) {
-            return GRPC_FIRST_POLL_MILLIS + POLL_PERIOD_MILLIS;
+            // A batch has time for the starts of five such cells, so these two start before it.
+            boolean isEarly = cell.workload() == Workload.BURST || cell.workload() == Workload.MESSAGE_GROUPS;
+            return (isEarly ? 2 : 1) * GRPC_FIRST_POLL_MILLIS + POLL_PERIOD_MILLIS;
         }
         return switch (cell.workload()) {
             case CLUSTERING, ORDERLY, KEYED_MARKED, KEYED_STARTING, FREE_STARTING, TRANSACTIONAL, NEW_LITE_PULL ->
                 2 * POLL_PERIOD_MILLIS;
+            case BURST, KEYED_UNORDERED -> 2 * POLL_PERIOD_MILLIS; // the last batch has no time for more starts
             default -> POLL_PERIOD_MILLIS;
         };
     }

@@ -1,11 +1,9 @@
 package io.github.raftns.e2e.applications;
 
 import io.github.raftns.lab.process.TestJvm;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +20,6 @@ final class Trials {
     static final int COUNT = 16;
     static final int MORE_HITS_THAT_FAIL = 10;
 
-    /** The trials of more cells would overload two cores. */
-    private static final int CELLS_IN_A_RUN = 2;
-
     /** Holds in how many trials a figure was above the limit, on a side of raftns and on one of stock. */
     record Hits(Cell cell, Figure figure, long limit, Side raftns, long underRaftns, Side stock, long underStock) {
         boolean fails() {
@@ -40,12 +35,11 @@ final class Trials {
 
     private Trials() {}
 
-    /** Returns the runs that repeat the cells of this part. Their number does not depend on any result. */
+    /** Returns a run for each cell of this part that is to be repeated. More cells in one run would start too slowly. */
     static List<Part> runsOf(Part part) {
         return part.cells().stream()
                 .filter(cell -> cell.workload() != Workload.BURST && hasRace(part, cell))
                 .filter(cell -> TestJvm.isFullForm() || Part.hasChosenCells() || isInShortForm(part, cell))
-                .gather(Gatherers.windowFixed(CELLS_IN_A_RUN))
                 .map(part::repeating)
                 .toList();
     }
@@ -62,20 +56,21 @@ final class Trials {
                 || (cell.workload() == Workload.TRANSACTIONAL && part.event().isPause());
     }
 
-    /** Returns all comparisons of the cells that this part repeats. */
+    /** Returns all comparisons of the cell that this part repeats, if it has one. */
     static List<Hits> hits(Part part, Map<Cell, Map<Side, Outcome>> run) {
-        List<Hits> hits = new ArrayList<>();
-        for (Cell cell : part.repeated()) {
-            List<Map<Side, Outcome>> trials =
-                    cell.times(COUNT).stream().map(run::get).toList();
-            part.sides().stream()
-                    .filter(side -> side.server() == Side.Server.RAFTNS)
-                    .forEach(raftns -> Judgement.controlsOf(raftns)
-                            .forEach(stock -> Stream.of(Figure.values())
-                                    .filter(figure -> !figure.isOfStoredMessages())
-                                    .forEach(figure -> hits.add(count(part, cell, figure, raftns, stock, trials)))));
+        if (part.repeated().isEmpty()) {
+            return List.of();
         }
-        return hits;
+        Cell cell = part.repeated().get();
+        List<Map<Side, Outcome>> trials =
+                cell.times(COUNT).stream().map(run::get).toList();
+        return part.sides().stream()
+                .filter(side -> side.server() == Side.Server.RAFTNS)
+                .flatMap(raftns -> Judgement.controlsOf(raftns)
+                        .flatMap(stock -> Stream.of(Figure.values())
+                                .filter(figure -> !figure.isOfStoredMessages())
+                                .map(figure -> count(part, cell, figure, raftns, stock, trials))))
+                .toList();
     }
 
     /** A trial is hit if it differs from the best one of both sides by more than is known without a race. */

@@ -70,7 +70,7 @@ enum Workload {
             return this == KEYED || this == MESSAGE_GROUPS;
         }
         return switch (this) {
-            case FREE_STARTING, KEYED_STARTING -> event == Event.PAUSE;
+            case FREE_STARTING, KEYED_STARTING, MESSAGE_GROUPS -> event == Event.PAUSE;
             case BURST, KEYED_UNORDERED -> event.isPause();
             case STATIC_TOPIC -> event != Event.GAIN;
             default -> true;
