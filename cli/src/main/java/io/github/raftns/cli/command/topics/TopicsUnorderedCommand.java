@@ -1,7 +1,5 @@
 package io.github.raftns.cli.command.topics;
 
-import java.util.Optional;
-import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
@@ -11,10 +9,12 @@ import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.kv.KvCommand;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
+import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -93,7 +93,8 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
         try {
             return Optional.of(cluster.topics().value());
         } catch (NameServerException unlisted) {
-            ns.note("the matching topics are not counted, because the nodes do not list them: " + unlisted.getMessage());
+            ns.note("the matching topics are not counted, because the nodes do not list them: "
+                    + unlisted.getMessage());
             return Optional.empty();
         }
     }
@@ -142,7 +143,9 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
             ns.print("No topic is named as unordered, so a hung master stays writable in every route.");
         } else {
             Table table = new Table("PATTERN", "TOPICS");
-            patterns.forEach(pattern -> table.row(pattern, topics.map(all -> Long.toString(matches(pattern, all))).orElse("")));
+            patterns.forEach(pattern -> table.row(
+                    pattern,
+                    topics.map(all -> Long.toString(matches(pattern, all))).orElse("")));
             table.printTo(ns.out());
         }
     }
