@@ -106,10 +106,20 @@ final class ClientConsumers implements Consumers {
             if (wasFree) {
                 meanwhile.run();
             }
+            forgetSentSubscriptions();
             call(members.sendHeartbeatToAllBrokerWithLock, client.instance);
         } finally {
             lock.unlock();
         }
+    }
+
+    /**
+     * With {@code useHeartbeatV2}, a heartbeat leaves out the subscriptions if only their versions have changed. A
+     * rebalance prevents that by clearing this table, but not if the agent holds the lock.
+     */
+    private void forgetSentSubscriptions() {
+        members.brokerAddrHeartbeatFingerprintTable.ifPresent(
+                table -> client.table(table).clear());
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.Optional;
 /** Holds the members by which the agent makes consumers rebalance, and stores their offsets. */
 final class ConsumerMembers extends Binding {
     final Field lockHeartbeat = field(type(INSTANCE), "lockHeartbeat");
+    final Optional<Field> brokerAddrHeartbeatFingerprintTable =
+            findField(type(INSTANCE), "brokerAddrHeartbeatFingerprintTable");
     final Method sendHeartbeatToAllBrokerWithLock = method(type(INSTANCE), "sendHeartbeatToAllBrokerWithLock");
     final Method unregisterClient = method(type(INSTANCE), "unregisterClient", String.class, String.class);
     final Method rebalanceImmediately = method(type(INSTANCE), "rebalanceImmediately");

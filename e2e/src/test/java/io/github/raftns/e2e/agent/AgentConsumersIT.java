@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,6 +52,8 @@ final class AgentConsumersIT {
     private static final int PER_SECOND = 40;
     private static final int QUEUES = 4;
     private static final int GET_CONSUMER_LIST_BY_GROUP = 38;
+    private static final int GET_CONSUMER_CONNECTION_LIST = 203;
+    private static final Pattern SUBSCRIPTION_VERSION = Pattern.compile("\"subVersion\":(\\d+)");
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
     @AutoClose
@@ -76,13 +79,13 @@ final class AgentConsumersIT {
         return Rounds.releases("4.7.1 5.5.1", AgentBindingIT.OTHER_CLIENTS);
     }
 
-    static Stream<String> popClients() {
+    static Stream<String> clientsOfRelease5() {
         return Rounds.releases("5.5.1", "5.1.4");
     }
 
     /** The first broker never polls its routes, so a consumer whose last rebalance asks it would never read the new one. */
     @ParameterizedTest
-    @MethodSource("popClients")
+    @MethodSource("clientsOfRelease5")
     void popConsumersReadANewBrokerThatTheOtherBrokerDoesNotKnow(String client) throws Exception {
         ApplicationSpec spec = servers.application(client).withAgent();
         List<String> topics = new ArrayList<>();
@@ -154,6 +157,51 @@ final class AgentConsumersIT {
                                 AgentScenario.TIMEOUT)
                         .code()
                 == ResponseCode.SUCCESS;
+    }
+
+    /**
+     * A rebalance raises the subscription's version, and a broker refuses pulls until it hears of that. With
+     * {@code useHeartbeatV2}, later heartbeats would never tell it. The hung broker makes the agent's heartbeat outlast the
+     * rebalance, which then sends none itself.
+     */
+    @ParameterizedTest
+    @MethodSource("clientsOfRelease5")
+    void aBrokerLearnsTheNewSubscriptionOfAConsumerWithShortHeartbeats(String client) throws Exception {
+        String topic = servers.newTopic(servers.a(), servers.b());
+        StockApplication consumer = startReady(
+                lab,
+                broadcasting(client, topic, lab.directory("offsets"))
+                        .withFlags("-Dcom.rocketmq.heartbeat.v2=true")
+                        .sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
+        awaitAssigned(consumer, topic, "[broker-a, broker-b]");
+        consumer.awaitMoreSends(5 * PER_SECOND); // the heartbeats and rebalances of the start
+        long beforeMillis = System.currentTimeMillis();
+
+        servers.b().process().pause();
+        try {
+            BrokerScenario.updateTopic(servers.a(), topic, false);
+            await().atMost(READ_TIMEOUT)
+                    .untilAsserted(() -> assertThat(subscriptionVersionsAtBrokerA(topic))
+                            .as("the versions, which are the times of rebalances")
+                            .anyMatch(version -> version >= beforeMillis));
+        } finally {
+            servers.b().process().resume();
+        }
+        assertStartedOnce(consumer);
+    }
+
+    private static List<Long> subscriptionVersionsAtBrokerA(String group) throws IOException {
+        String connections = RawClient.ask(
+                        servers.a().address(),
+                        GET_CONSUMER_CONNECTION_LIST,
+                        Map.of("consumerGroup", group),
+                        AgentScenario.TIMEOUT)
+                .body();
+        return SUBSCRIPTION_VERSION
+                .matcher(connections)
+                .results()
+                .map(found -> Long.valueOf(found.group(1)))
+                .toList();
     }
 
     @ParameterizedTest
