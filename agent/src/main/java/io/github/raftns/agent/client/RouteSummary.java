@@ -6,21 +6,25 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Holds the parts of a route that heartbeats and rebalances depend on. Routes that differ only in their write
- * permissions, or in the order of their brokers, have equal summaries.
+ * Holds the parts of a route that the agent judges. Two summaries are equal if heartbeats and rebalances would not tell
+ * their routes apart, so write permissions and the order of the brokers do not count.
  */
 public final class RouteSummary {
     public static final long MASTER_ID = 0;
 
     private static final int PERM_READ = 4;
+    private static final int PERM_WRITE = 2;
     private static final int PERM_INHERIT = 1;
 
     private final Map<String, Map<Long, String>> addressesByName = new HashMap<>();
     private final Map<String, Integer> readableQueuesByName = new HashMap<>();
+    private final Set<String> writable = new HashSet<>();
+    private final Set<String> allowingActingSlaves = new HashSet<>();
     private final String queueMappings;
     private boolean isInheritable;
 
@@ -46,8 +50,15 @@ public final class RouteSummary {
         addressesByName.put(brokerName, new HashMap<>(addressesById));
     }
 
+    public void allowActingSlave(String brokerName) {
+        allowingActingSlaves.add(brokerName);
+    }
+
     public void addQueues(String brokerName, int permission, int readQueues) {
         isInheritable |= (permission & PERM_INHERIT) != 0;
+        if ((permission & PERM_WRITE) != 0) {
+            writable.add(brokerName);
+        }
         if ((permission & PERM_READ) != 0) {
             readableQueuesByName.put(brokerName, readQueues);
         }
@@ -64,11 +75,22 @@ public final class RouteSummary {
         return addresses;
     }
 
+    /** Returns the names of its brokers, also of those that have only slaves. */
     public Set<String> brokerNames() {
         return Collections.unmodifiableSet(addressesByName.keySet());
     }
 
-    Set<String> masterAddresses() {
+    public Optional<String> masterAddress(String brokerName) {
+        return Optional.ofNullable(addressesByName.get(brokerName)).map(byId -> byId.get(MASTER_ID));
+    }
+
+    /** A slave that acts for its master has that one's id, but takes no sends. Nor does a drained master. */
+    public boolean mayHaveActingSlave(String brokerName) {
+        return allowingActingSlaves.contains(brokerName) && !writable.contains(brokerName);
+    }
+
+    /** Returns a new set. */
+    public Set<String> masterAddresses() {
         Set<String> masters = new HashSet<>();
         addressesByName.values().forEach(byId -> masters.add(byId.get(MASTER_ID)));
         masters.remove(null);

@@ -25,10 +25,10 @@ public interface Routes {
      *
      * @param withholds gets the cached route and the one that was found, on any thread, and says whether the former stays
      */
-    boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds);
+    boolean updateRoute(String topic, BiPredicate<RouteSummary, RouteSummary> withholds);
 
-    /** Forgets what a proxy has cached about these topics while they had no route, if they have one now. */
-    default void evictEmptyRoutes(Set<String> topics) {}
+    /** Forgets all other topics, and what a proxy has cached about these while they had no route, if they have one now. */
+    default void scan(Set<String> topics) {}
 
     /** Returns the heartbeat sender. A new master can check a producer's transactions only after a heartbeat. */
     HeartbeatSender heartbeatSender();

@@ -51,7 +51,7 @@ final class RouteController implements PartController {
         }
         all.removeIf(topic -> !agent.serves(topic));
         topics = all.equals(topics) ? topics : all; // each poll compares the set, which is quick for the same object
-        routes.evictEmptyRoutes(topics);
+        routes.scan(topics);
         refresher.retain(topics);
         filter.retain(topics);
         heartbeats.scan(topics);

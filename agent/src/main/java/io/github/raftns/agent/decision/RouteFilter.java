@@ -1,10 +1,11 @@
 package io.github.raftns.agent.decision;
 
-import io.github.raftns.agent.client.RouteMasters;
+import io.github.raftns.agent.client.RouteSummary;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,8 +23,8 @@ final class RouteFilter {
     private final Set<String> returnedMasters = new HashSet<>();
 
     /** @param hasProducers whether the instance has any, because all its topics share one table of addresses */
-    synchronized boolean withholds(String topic, RouteMasters cached, RouteMasters found, boolean hasProducers) {
-        Set<String> returned = found.addresses();
+    synchronized boolean withholds(String topic, RouteSummary cached, RouteSummary found, boolean hasProducers) {
+        Set<String> returned = found.masterAddresses();
         returned.retainAll(absentMasters.getOrDefault(topic, Collections.emptySet()));
         if (returnedMasters.addAll(returned)) {
             absentMasters.values().forEach(absent -> absent.removeAll(returned)); // other topics need not report them
@@ -31,8 +32,8 @@ final class RouteFilter {
         boolean withholds = !found.brokerNames().containsAll(cached.brokerNames())
                 || (hasProducers && cached.brokerNames().stream().anyMatch(name -> losesMaster(name, cached, found)));
         if (withholds) {
-            Set<String> absent = cached.addresses();
-            absent.removeAll(found.addresses());
+            Set<String> absent = cached.masterAddresses();
+            absent.removeAll(found.masterAddresses());
             absentMasters.put(topic, absent);
         } else {
             absentMasters.remove(topic);
@@ -40,13 +41,11 @@ final class RouteFilter {
         return withholds;
     }
 
-    /**
-     * A slave that acts for its master has that one's id, but takes no sends. A route does not tell it from the new master
-     * of a drained broker, which is thus withheld too.
-     */
-    private static boolean losesMaster(String name, RouteMasters cached, RouteMasters found) {
-        boolean hasNewMaster = found.address(name).isPresent() && found.isWritable(name);
-        return cached.address(name).isPresent() && !found.address(name).equals(cached.address(name)) && !hasNewMaster;
+    private static boolean losesMaster(String name, RouteSummary cached, RouteSummary found) {
+        Optional<String> master = found.masterAddress(name);
+        return cached.masterAddress(name).isPresent()
+                && !master.equals(cached.masterAddress(name))
+                && (!master.isPresent() || found.mayHaveActingSlave(name));
     }
 
     /** Returns the addresses of the masters that have returned to a withheld route since the last call. */

@@ -1,21 +1,17 @@
 package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
-import static io.github.raftns.agent.stock.Reflection.get;
 
 import io.github.raftns.agent.client.Connection;
 import io.github.raftns.agent.client.HeartbeatSender;
-import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.Routes;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -79,17 +75,17 @@ final class ClientRoutes implements Routes, HeartbeatSender {
 
     /** The client makes the only lookup, under its lock, so the route that is judged is the one that it would take. */
     @Override
-    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
+    public boolean updateRoute(String topic, BiPredicate<RouteSummary, RouteSummary> withholds) {
         return replies.discarding(
                 body -> {
                     Object cached = client.table(members.topicRouteTable).get(topic);
-                    return cached != null && withholds.test(members.route.masters(cached), mastersIn(body));
+                    return cached != null && withholds.test(members.route.summarize(cached), summaryIn(body));
                 },
                 () -> call(members.updateTopicRouteInfo, client.instance, topic));
     }
 
-    private RouteMasters mastersIn(byte[] reply) {
-        return members.route.masters(call(members.decodeRoute, null, reply, members.route.type));
+    private RouteSummary summaryIn(byte[] reply) {
+        return members.route.summarize(call(members.decodeRoute, null, reply, members.route.type));
     }
 
     /** Returns a summary for each of these topics that has a cached route, and forgets those of all other topics. */
@@ -105,24 +101,11 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         Object route = client.table(members.topicRouteTable).get(topic);
         Map.Entry<Object, RouteSummary> known = summaries.get(topic);
         if (known == null || known.getKey() != route) {
-            known = new AbstractMap.SimpleImmutableEntry<>(route, route == null ? null : summarize(route));
+            known = new AbstractMap.SimpleImmutableEntry<>(
+                    route, route == null ? null : members.route.summarize(route));
             summaries.put(topic, known);
         }
         return Optional.ofNullable(known.getValue());
-    }
-
-    private RouteSummary summarize(Object route) {
-        Optional<Map<?, ?>> mappings = members.topicQueueMappingByBroker.map(field -> get(field, route));
-        RouteSummary summary =
-                new RouteSummary(mappings.map(TreeMap<Object, Object>::new).toString());
-        for (Object broker : Reflection.<List<?>>call(members.route.getBrokerDatas, route)) {
-            summary.addBroker(call(members.route.nameOfBrokerData, broker), call(members.route.getBrokerAddrs, broker));
-        }
-        for (Object queues : Reflection.<List<?>>call(members.route.getQueueDatas, route)) {
-            String name = call(members.route.nameOfQueueData, queues);
-            summary.addQueues(name, call(members.route.getPerm, queues), call(members.route.getReadQueueNums, queues));
-        }
-        return summary;
     }
 
     @Override

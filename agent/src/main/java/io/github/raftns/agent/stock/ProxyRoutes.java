@@ -4,7 +4,7 @@ import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
 import io.github.raftns.agent.client.HeartbeatSender;
-import io.github.raftns.agent.client.RouteMasters;
+import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.Routes;
 import java.lang.ref.ReferenceQueue;
 import java.lang.reflect.Field;
@@ -68,7 +68,7 @@ final class ProxyRoutes implements Routes {
     private final Map<String, Object> topicConfigs;
 
     /** Unlike a client, the proxy forgets a route when all its brokers are away. They may return one after another. */
-    private final Map<String, RouteMasters> lastMasters = new ConcurrentHashMap<>();
+    private final Map<String, RouteSummary> lastRoutes = new ConcurrentHashMap<>();
 
     ProxyRoutes(ProxyInstance instance, BiConsumer<String, Runnable> guard) {
         this.instance = instance;
@@ -100,9 +100,9 @@ final class ProxyRoutes implements Routes {
 
     /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
     @Override
-    public void evictEmptyRoutes(Set<String> topics) {
+    public void scan(Set<String> topics) {
         topics.forEach(this::forgetEmptyConfig);
-        lastMasters.keySet().retainAll(topics);
+        lastRoutes.keySet().retainAll(topics);
     }
 
     /** Removing an entry by its value does not count as a use of it. */
@@ -119,19 +119,19 @@ final class ProxyRoutes implements Routes {
 
     /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
     @Override
-    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
+    public boolean updateRoute(String topic, BiPredicate<RouteSummary, RouteSummary> withholds) {
         Optional<Object> present = lookUp(topic);
         Optional<Object> former = route(topic);
-        former.ifPresent(route -> lastMasters.put(topic, members.route.masters(route)));
+        former.ifPresent(route -> lastRoutes.put(topic, members.route.summarize(route)));
         if (!present.isPresent()) {
             return false;
         }
-        RouteMasters last = lastMasters.get(topic);
-        RouteMasters found = members.route.masters(present.get());
+        RouteSummary last = lastRoutes.get(topic);
+        RouteSummary found = members.route.summarize(present.get());
         if ((last != null && withholds.test(last, found)) || present.equals(former)) {
             return false;
         }
-        lastMasters.put(topic, found);
+        lastRoutes.put(topic, found);
         // The proxy throws if an order configuration names an absent broker. A retry would delay other topics.
         guard.accept(
                 "give the proxy the route of " + topic,

@@ -7,7 +7,6 @@ import io.github.raftns.agent.client.Reply;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Optional;
 import java.util.Set;
 
 /** Holds the members by which the agent reads and updates routes, and announces producers to the masters in them. */
@@ -24,7 +23,6 @@ final class RouteMembers extends Binding {
     final Method getTopic = method(protocolType("heartbeat.SubscriptionData"), "getTopic");
 
     final RouteDataMembers route = new RouteDataMembers(this);
-    final Optional<Field> topicQueueMappingByBroker = fieldSinceRelease5(route.type, "topicQueueMappingByBroker");
     final Method decodeRoute =
             method(type("remoting.protocol.RemotingSerializable"), "decode", byte[].class, Class.class);
 

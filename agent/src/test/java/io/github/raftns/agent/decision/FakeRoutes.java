@@ -2,7 +2,7 @@ package io.github.raftns.agent.decision;
 
 import io.github.raftns.agent.client.Connection;
 import io.github.raftns.agent.client.HeartbeatSender;
-import io.github.raftns.agent.client.RouteMasters;
+import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.Routes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,8 +23,8 @@ final class FakeRoutes implements Routes, HeartbeatSender {
     Map<String, Set<String>> groupsByMaster = Map.of();
     Runnable duringLookup = () -> {};
     boolean hasProducers = true;
-    RouteMasters cached = new RouteMasters();
-    RouteMasters atServer = cached;
+    RouteSummary cached = new RouteSummary("");
+    RouteSummary atServer = cached;
 
     @Override
     public Set<String> requestedTopics() {
@@ -52,7 +52,7 @@ final class FakeRoutes implements Routes, HeartbeatSender {
     }
 
     @Override
-    public boolean updateRoute(String topic, BiPredicate<RouteMasters, RouteMasters> withholds) {
+    public boolean updateRoute(String topic, BiPredicate<RouteSummary, RouteSummary> withholds) {
         lookups.add(topic);
         duringLookup.run();
         if (!withholds.test(cached, atServer)) {

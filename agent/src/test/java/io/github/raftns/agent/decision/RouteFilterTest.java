@@ -2,7 +2,6 @@ package io.github.raftns.agent.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.agent.client.RouteMasters;
 import io.github.raftns.agent.client.RouteSummary;
 import java.util.Map;
 import java.util.Set;
@@ -14,15 +13,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RouteFilterTest {
     private final FakeClient client = new FakeClient();
     private final FakeRoutes routes = client.routes;
-    private final RouteMasters whole = route("a:0:a1:6 b:0:b1:6");
+    private final RouteSummary whole = route("a:0:a1:6 b:0:b1:6");
 
-    /** Reads brokers in the form {@code name:id:address:permission}. */
-    private static RouteMasters route(String brokers) {
-        var route = new RouteMasters();
+    /** Reads brokers in the form {@code name:id:address:permission}. A fifth part says that a slave may act. */
+    private static RouteSummary route(String brokers) {
+        var route = new RouteSummary("");
         for (String broker : brokers.split(" ", -1)) {
             String[] parts = broker.split(":", -1);
             route.addBroker(parts[0], Map.of(Long.valueOf(parts[1]), parts[2]));
-            route.addQueues(parts[0], Integer.parseInt(parts[3]));
+            route.addQueues(parts[0], Integer.parseInt(parts[3]), 4);
+            if (parts.length > 4) {
+                route.allowActingSlave(parts[0]);
+            }
         }
         return route;
     }
@@ -44,11 +46,13 @@ final class RouteFilterTest {
     @CsvSource(textBlock = """
             a vanished name,          a:0:a1:6,                   false
             only a slave,             a:0:a1:6 b:1:b2:6,          false
-            an acting slave,          a:0:a1:6 b:0:b2:4,          false
+            an acting slave,          a:0:a1:6 b:0:b2:4:acts,     false
             a loss and a new broker,  a:0:a1:6 c:0:c1:6,          false
             a loss and a new master,  a:0:a2:6,                   false
             a drain or a fence,       a:0:a1:6 b:0:b1:4,          true
             a new master,             a:0:a1:6 b:0:b2:6,          true
+            a drained new master,     a:0:a1:6 b:0:b2:4,          true
+            a master beside a slave,  a:0:a1:6 b:0:b2:6:acts,     true
             a new broker,             a:0:a1:6 b:0:b1:6 c:0:c1:6, true
             """)
     void aProducerGetsOnlyRoutesThatKeepTheirMasters(String change, String brokers, boolean isPushed) {
@@ -63,7 +67,7 @@ final class RouteFilterTest {
         assertThat(routes.lookups).containsExactly("orders");
 
         push("a:0:a1:6 b:0:b2:6");
-        assertThat(routes.cached.address("b")).contains("b2");
+        assertThat(routes.cached.masterAddress("b")).contains("b2");
     }
 
     @Test
@@ -82,7 +86,7 @@ final class RouteFilterTest {
         assertThat(routes.cached).isSameAs(whole);
 
         push("a:0:a1:6 b:1:b2:6");
-        RouteMasters withSlave = routes.atServer;
+        RouteSummary withSlave = routes.atServer;
         assertThat(routes.cached).isSameAs(withSlave);
 
         push("a:0:a1:6");
@@ -92,8 +96,8 @@ final class RouteFilterTest {
     @Test
     void anActingSlaveIsWithheldAlsoIfItsMasterWasClosedForSending() {
         push("a:0:a1:6 b:0:b1:4");
-        RouteMasters closed = routes.atServer;
-        push("a:0:a1:6 b:0:b2:4");
+        RouteSummary closed = routes.atServer;
+        push("a:0:a1:6 b:0:b2:4:acts");
         assertThat(routes.cached).isSameAs(closed);
     }
 
