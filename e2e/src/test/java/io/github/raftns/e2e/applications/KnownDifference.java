@@ -112,6 +112,14 @@ enum KnownDifference {
             Map.of(FAILED, 9, SLOW, 9, REPEATED, 9, LAST_FAILED_SEND, 25)),
 
     /**
+     * A send that has waited for the paused broker may be retried at the healthy one with no time left, and its timeout
+     * closes that connection too. That broker then checks no transactions until the producer's next heartbeat.
+     */
+    RETRY_CLOSES_THE_HEALTHY_CONNECTION(
+            at -> at.closesConnectionsInAPause() && at.workload() == Workload.TRANSACTIONAL && !at.hasAgent(),
+            Map.of(HEALTHY_BROKER_DELAY, 30, LATE, 12)),
+
+    /**
      * A broker may pause after it has popped a message and before it has answered. A default proxy closes that
      * connection, so the message stays invisible for a minute. Only the fast sends come just as the broker pauses.
      */
@@ -139,6 +147,7 @@ enum KnownDifference {
             CONSUMER_LISTED_WRONGLY,
             BROADCASTING_CONSUMER_DROPPED,
             SEND_ENDED_BY_A_CLOSE,
+            RETRY_CLOSES_THE_HEALTHY_CONNECTION,
             POPPED_AS_THE_BROKER_PAUSES,
             RETURNED_BROKER_MISSED);
 
