@@ -51,10 +51,16 @@ final class Results {
                         .anyMatch(outcome -> (cell.getKey().pops() ? outcome.lost() : outcome.unread()) > 0));
     }
 
-    /** Returns the time within which the healthy broker has acknowledged this share of the counted sends. */
+    /**
+     * Returns the time within which the healthy broker has acknowledged this share of the counted sends. An application's
+     * sends during the event do not count, because they may first have waited for the other broker.
+     */
     long sendMillis(double share) {
-        long[] times = trafficByGroup.values().stream()
-                .flatMap(traffic -> traffic.sends().stream())
+        long[] times = part.groups().entrySet().stream()
+                .flatMap(group -> trafficByGroup.get(group.getKey()).sends().stream()
+                        .filter(send -> !group.getValue().hasProducer()
+                                || send.endMillis() < timeline.eventMillis()
+                                || send.startMillis() > timeline.eventEndMillis()))
                 .distinct()
                 .filter(send ->
                         send.broker().equals(BrokerPair.HEALTHY) && send.startMillis() >= timeline.countFromMillis())
