@@ -38,9 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of a former release to the present code, after naming all topics as unordered. While both releases run, their nodes must give the same
- * routes at the same index, or the consumers of one group would divide different lists of queues. The first run builds
- * the former releases from the repository's history.
+ * Rolls a cluster of a former release to the present code, after naming all topics as unordered. While both
+ * releases run, their nodes must give the same routes at the same index, or the consumers of one group would divide
+ * different lists of queues. The first run builds the former releases from the repository's history.
  */
 @Tag(Group.COMPAT)
 @Timeout(1_200)
