@@ -132,6 +132,21 @@ final class JudgementTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"V4_7_1, 2900, 2", "V4_7_1, 3000, 1", "GRPC, 3000, 2"})
+    void aRetryAtTheTimeoutCountsOnlyBehindTheProxy(Client client, long retryMillis, int copies) {
+        Traffic retried = new Traffic(
+                List.of(new Send("0:0", "topic", 101_000, 104_000, "broker-a", "")),
+                Stream.of(0L, retryMillis)
+                        .map(millis -> Optional.of(new Receipt.Attempt("id", 101_000 + millis)))
+                        .map(attempt -> new Receipt("0:0", "topic", "broker-b", 130_000, attempt))
+                        .toList());
+
+        assertThat(Outcome.of(retried, new Cell(Workload.FREE, client), Event.PAUSE, TIMELINE, 200_000)
+                        .copies())
+                .isEqualTo(copies);
+    }
+
+    @ParameterizedTest
     @CsvSource({"PAUSE, 99, 2", "KILL, 99, 0", "KILL, 101, 2"})
     void theCopiesOfASendCountUnlessItWasUnderWayAsTheBrokerDied(Event event, long second, int copies) {
         Traffic retried = new Traffic(
@@ -141,7 +156,8 @@ final class JudgementTest {
                                 new Receipt("0:0", "topic", broker, 130_000, Optional.of(new Receipt.Attempt("id", 0))))
                         .toList());
 
-        assertThat(Outcome.of(retried, Workload.FREE, event, TIMELINE, 200_000).copies())
+        assertThat(Outcome.of(retried, new Cell(Workload.FREE, Client.V5_5_1), event, TIMELINE, 200_000)
+                        .copies())
                 .isEqualTo(copies);
     }
 
@@ -253,7 +269,7 @@ final class JudgementTest {
     @Test
     void aMessageThatIsPoppedAsTheBrokerPausesMayStayInvisibleOnlyInASingleRun() {
         assertExcusedOnlyInASingleRunWithDefaults(
-                new Cell(Workload.FREE, Client.GRPC), RAFTNS_WITH_AGENT, JudgementTest::delayed, 40);
+                new Cell(Workload.FREE, Client.GRPC), RAFTNS_WITH_AGENT, JudgementTest::delayed, 65);
     }
 
     @Test
@@ -366,8 +382,8 @@ final class JudgementTest {
 
     private static List<String> judge(Workload workload, Map<Side, Traffic> sides) {
         Map<Side, Outcome> outcomes = new HashMap<>();
-        sides.forEach(
-                (side, traffic) -> outcomes.put(side, Outcome.of(traffic, workload, Event.PAUSE, TIMELINE, 200_000)));
+        sides.forEach((side, traffic) -> outcomes.put(
+                side, Outcome.of(traffic, new Cell(workload, Client.V5_5_1), Event.PAUSE, TIMELINE, 200_000)));
         return failures(PAUSE, workload, outcomes);
     }
 

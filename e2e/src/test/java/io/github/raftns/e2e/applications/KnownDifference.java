@@ -120,12 +120,12 @@ enum KnownDifference {
             Map.of(HEALTHY_BROKER_DELAY, 30, LATE, 12)),
 
     /**
-     * A broker may pause after it has popped a message and before it has answered. A default proxy closes that
-     * connection, so the message stays invisible for a minute. Only the fast sends come just as the broker pauses.
+     * A broker may pop a message just before its pause or just after it, for a request whose connection a default proxy
+     * has closed. The message then stays invisible for a minute. Only the fast sends come just as the broker pauses.
      */
     POPPED_AS_THE_BROKER_PAUSES(
             at -> at.closesConnectionsInAPause() && at.cell().client() == Client.GRPC && at.hasFastSends(),
-            Map.of(AFFECTED_BROKER_DELAY, 40)),
+            Map.of(AFFECTED_BROKER_DELAY, 65)),
 
     /**
      * A killed broker may return just between the lookups of two sides, and a default consumer may miss the heartbeat

@@ -32,13 +32,17 @@ record Outcome(
         long healthyDelayMillis,
         long affectedDelayMillis,
         long recoveryMillis) {
+    /** The default timeout of a remoting client's send, less the rounding of its clock. */
+    private static final long SEND_TIMEOUT_MILLIS = 2_990;
+
     private record Wait(boolean atHealthyBroker, long millis) {}
 
     /**
      * A skipped message waits until a later one of its key is read, and an unread one until now. So a side that loses
      * messages does not seem faster for it.
      */
-    static Outcome of(Traffic traffic, Workload workload, Event event, Timeline timeline, long nowMillis) {
+    static Outcome of(Traffic traffic, Cell cell, Event event, Timeline timeline, long nowMillis) {
+        Workload workload = cell.workload();
         Traffic counted = traffic.begunBetween(timeline.countFromMillis(), Long.MAX_VALUE);
         long affectedRunsFrom = event == Event.DRAIN ? 0 : timeline.eventEndMillis();
         Function<Send, Wait> waitOf = send -> {
@@ -51,6 +55,7 @@ record Outcome(
                 .map(waitOf)
                 .collect(Collectors.partitioningBy(
                         Wait::atHealthyBroker, Collectors.reducing(0L, Wait::millis, Math::max)));
+        Traffic retried = cell.client() == Client.GRPC ? counted : withoutRetriesAtTheTimeout(counted);
         return new Outcome(
                 hadTraffic(traffic, workload, timeline),
                 traffic.countSince(
@@ -59,12 +64,24 @@ record Outcome(
                         .flatMap(send -> traffic.firstReadOrNewer(send).stream())
                         .count(),
                 workload.sendsByKey() ? traffic.movedKeys().size() : 0,
-                (event.killsTheBroker() ? withoutSendsAtTheKill(counted, timeline) : counted).mostCopiesOfOneSend(),
+                (event.killsTheBroker() ? withoutSendsAtTheKill(retried, timeline) : retried).mostCopiesOfOneSend(),
                 longest.get(true),
                 longest.get(false),
                 counted.failed().stream()
                         .mapToLong(send -> send.startMillis() - timeline.eventMillis())
                         .reduce(0, Math::max));
+    }
+
+    /** A remoting client retries a send that has timed out only if its clock still shows the same millisecond. */
+    private static Traffic withoutRetriesAtTheTimeout(Traffic traffic) {
+        Map<String, Long> timeouts = traffic.sends().stream()
+                .collect(Collectors.toMap(Send::id, send -> send.startMillis() + SEND_TIMEOUT_MILLIS, Math::max));
+        return new Traffic(
+                traffic.sends(),
+                traffic.receipts().stream()
+                        .filter(receipt -> receipt.attempt().stream()
+                                .allMatch(attempt -> attempt.bornMillis() < timeouts.getOrDefault(receipt.id(), 0L)))
+                        .toList());
     }
 
     /** Chance decides whether a broker has stored such a message before it died, and so whether a retry is a copy. */

@@ -70,7 +70,7 @@ final class PartRun {
                         now -> !now.awaitsMessages()
                                 || System.currentTimeMillis() > timeline.stopMillis() + LAST_READS_MAX_MILLIS);
 
-        List<String> failures = new ArrayList<>(routes.failures(part.event()));
+        List<String> failures = new ArrayList<>(routes.failures(part.event(), timeline));
         failures.addAll(applications.startFailures(timeline, timeline.stopMillis()));
         Judgement.failures(part, results.outcomes()).forEach(failure -> failures.add(failure.toString()));
         List<Trials.Hits> hits = Trials.hits(part, results.outcomes());

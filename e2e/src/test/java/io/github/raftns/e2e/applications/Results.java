@@ -35,7 +35,7 @@ final class Results {
                         byGroup.getOrDefault(cell.group(side), List.of()));
                 trafficByGroup.put(cell.group(side), traffic);
                 outcomes.computeIfAbsent(cell, any -> new LinkedHashMap<>())
-                        .put(side, Outcome.of(traffic, cell.workload(), part.event(), timeline, nowMillis));
+                        .put(side, Outcome.of(traffic, cell, part.event(), timeline, nowMillis));
             }
         }
     }

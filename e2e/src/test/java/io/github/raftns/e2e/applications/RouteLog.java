@@ -15,6 +15,8 @@ final class RouteLog {
     static final String UNORDERED_TOPIC = "unordered";
     static final List<String> TOPICS = List.of("plain", UNORDERED_TOPIC);
 
+    private static final long REGISTRATION_INTERVAL_MILLIS = 10_000;
+
     private record Entry(Side.Server server, String topic, String broker) {
         List<Listing> expected(Event event) {
             return broker.equals(BrokerPair.HEALTHY)
@@ -53,11 +55,27 @@ final class RouteLog {
                 .anyMatch(entry -> entry.broker().equals(BrokerPair.AFFECTED) && latest.get(entry) != Listing.ABSENT);
     }
 
-    List<String> failures(Event event) {
+    List<String> failures(Event event, Timeline timeline) {
         return latest.keySet().stream()
                 .filter(entry -> !listings(entry).equals(entry.expected(event)))
+                .filter(entry -> event != Event.PAUSE || !isDroppedOnlyAsItResumes(entry, timeline))
                 .map(entry -> "%s as %s instead of %s".formatted(entry, listings(entry), entry.expected(event)))
                 .toList();
+    }
+
+    /**
+     * A resumed broker closes the connection of a registration that was under way, and stock drops it until it has
+     * registered again. No client polls just then.
+     */
+    private boolean isDroppedOnlyAsItResumes(Entry entry, Timeline timeline) {
+        return entry.server() == Side.Server.STOCK
+                && entry.broker().equals(BrokerPair.AFFECTED)
+                && listings(entry).equals(List.of(Listing.WRITABLE, Listing.ABSENT, Listing.WRITABLE))
+                && changes.stream()
+                        .filter(change -> change.entry().equals(entry))
+                        .skip(1)
+                        .mapToLong(change -> change.millis() - timeline.eventEndMillis())
+                        .allMatch(millis -> millis >= 0 && millis < REGISTRATION_INTERVAL_MILLIS);
     }
 
     /** Leaves out how the routes began. */
