@@ -80,8 +80,8 @@ final class FenceUpgradeE2E {
         silent.process().pause();
         Routes.awaitOnAllNodes(cluster, UNMARKED, "without broker-b", route -> !Routes.hasReplica(route, silent));
         awaitSendsTo(producer, UNMARKED, pausedMillis, "broker-a");
-        awaitSends(); // those that wait for the silent master are not listed yet, so the producer may still have to
-        // poll
+        // Sends that wait for the silent master are not listed yet, so the producer may not have polled.
+        awaitSends();
         long fencedMillis = System.currentTimeMillis();
 
         rollDuringTheFence();
