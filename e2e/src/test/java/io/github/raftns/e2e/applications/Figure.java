@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * Lists what the comparison judges of an {@link Outcome}: the lab's six counts, the keys that moved, the most copies of one
- * send, and three times in seconds, rounded up.
+ * send, the sends with copies, and three times in seconds, rounded up.
  */
 enum Figure {
     FAILED,
@@ -16,6 +16,7 @@ enum Figure {
     LATE,
     MOVED_KEYS,
     COPIES,
+    COPIED_SENDS,
     HEALTHY_BROKER_DELAY,
     AFFECTED_BROKER_DELAY,
     LAST_FAILED_SEND;
@@ -26,6 +27,7 @@ enum Figure {
                 outcome.counts().of(Counts.Kind.valueOf(name()));
             case MOVED_KEYS -> outcome.movedKeys();
             case COPIES -> outcome.copies();
+            case COPIED_SENDS -> outcome.copiedSends();
             case HEALTHY_BROKER_DELAY -> seconds(outcome.healthyDelayMillis());
             case AFFECTED_BROKER_DELAY -> seconds(outcome.affectedDelayMillis());
             case LAST_FAILED_SEND -> seconds(outcome.recoveryMillis());
@@ -34,7 +36,7 @@ enum Figure {
 
     /** Returns whether this figure tells where messages were stored, which no timer of a consumer can change. */
     boolean isOfStoredMessages() {
-        return this == MOVED_KEYS || this == COPIES;
+        return this == MOVED_KEYS || this == COPIES || this == COPIED_SENDS;
     }
 
     private static long seconds(long millis) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * <p>Moved keys and copies hold for the agent under either server. Only a topic that is named as unordered has an
  * allowance for keys, and nothing has one for copies. Chance decides how many sends a client retries, but not how often it
  * retries one. So the figure is the most copies of one send, and a burst makes sure that stock's client shows its most.
+ * In that burst, no more sends may have copies with the agent than under stock without it.
  *
  * <p>Two figures are not compared. A consumer that is not orderly has no order. And a free producer with the agent sends
  * faster than stock's during a pause, so its failed sends have the limit that the agent promises.
@@ -66,6 +67,9 @@ final class Judgement {
 
     /** A burst and a restart are there to show where messages are stored. {@link Trials} judges the rest of its cells. */
     private static boolean isJudged(Part part, Cell cell, Side side, Figure figure) {
+        if (figure == Figure.COPIED_SENDS) {
+            return cell.workload() == Workload.BURST && side.agent() != Side.Agent.NONE;
+        }
         if (figure.isOfStoredMessages()) {
             return !side.equals(Side.STOCK);
         }
@@ -81,8 +85,10 @@ final class Judgement {
                     sides.get(Side.STOCK).copies(),
                     run.getOrDefault(burst, sides).get(Side.STOCK).copies());
         }
-        return (figure == Figure.MOVED_KEYS ? Stream.of(Side.STOCK) : controlsOf(side))
-                .map(stock -> underStock(figure, cell, sides.get(stock), sides.get(side)))
+        // Stock may drop a broker as it resumes, and a key that moves there for that reason excuses none elsewhere.
+        boolean mustKeepKeys = figure == Figure.MOVED_KEYS && part.event() == Event.PAUSE;
+        return (figure.isOfStoredMessages() ? Stream.of(Side.STOCK) : controlsOf(side))
+                .map(stock -> mustKeepKeys ? 0 : underStock(figure, cell, sides.get(stock), sides.get(side)))
                 .map(value -> new KnownDifference.Case(part, cell, side, value))
                 .mapToLong(compared -> limit(figure, compared, EnumSet.allOf(KnownDifference.class)))
                 .min()

@@ -131,8 +131,37 @@ final class JudgementTest {
                 .isEqualTo(fails ? List.of(Figure.COPIES, Figure.COPIES) : List.of());
     }
 
+    @Test
+    void theAgentMayNotMakeMoreSendsOfABurstHaveCopies() {
+        IntFunction<Outcome> copying = sends -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 2, sends, 0, 0, 0);
+        Map<Side, Outcome> sides = Map.of(
+                Side.STOCK, copying.apply(1), STOCK_WITH_AGENT, copying.apply(1), RAFTNS_WITH_AGENT, copying.apply(2));
+
+        assertThat(Judgement.failures(PAUSE.withDefaults(), Map.of(new Cell(Workload.BURST, Client.V4_9_7), sides)))
+                .map(Object::toString)
+                .containsExactly("burst 4.9.7 on raftns-agent: copied sends is 2, and may be 1");
+    }
+
+    @Test
+    void aKeyThatMovesInAHangUnderStockExcusesNone() {
+        Map<Side, Outcome> sides = Map.of(Side.STOCK, storing(1, 1), RAFTNS, storing(1, 1));
+
+        assertThat(Judgement.failures(PAUSE, Map.of(new Cell(Workload.KEYED, Client.V5_5_1), sides)))
+                .map(Object::toString)
+                .containsExactly("keyed 5.5.1 on raftns: moved keys is 1, and may be 0");
+    }
+
+    @Test
+    void aHealthyBrokerMayCheckTransactionsLateOnlyInASingleRun() {
+        assertExcusedOnlyInASingleRunWithDefaults(
+                new Cell(Workload.TRANSACTIONAL, Client.V5_5_1),
+                RAFTNS,
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, seconds * 1_000L, 0, 0),
+                30);
+    }
+
     @ParameterizedTest
-    @CsvSource({"V4_7_1, 2900, 2", "V4_7_1, 3000, 1", "GRPC, 3000, 2"})
+    @CsvSource({"V4_7_1, 2900, 2", "V4_7_1, 3000, 1", "V4_7_1, 5000, 2", "GRPC, 3000, 2"})
     void aRetryAtTheTimeoutCountsOnlyBehindTheProxy(Client client, long retryMillis, int copies) {
         Traffic retried = new Traffic(
                 List.of(new Send("0:0", "topic", 101_000, 104_000, "broker-a", "")),
@@ -260,7 +289,7 @@ final class JudgementTest {
         assertExcusedOnlyInASingleRunWithDefaults(
                 new Cell(Workload.FREE, Client.V5_5_1),
                 RAFTNS,
-                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, 0, seconds * 1_000L),
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, 0, 0, seconds * 1_000L),
                 25);
         assertExcusedOnlyInASingleRunWithDefaults(
                 new Cell(Workload.FREE, Client.V5_5_1), RAFTNS, sends -> counting(Counts.Kind.FAILED, sends), 9);
@@ -402,20 +431,20 @@ final class JudgementTest {
     }
 
     private static Outcome repeating(int acknowledged, int repeated) {
-        return new Outcome(true, new Counts(acknowledged, Map.of(Counts.Kind.REPEATED, repeated)), 0, 0, 1, 0, 0, 0);
+        return new Outcome(true, new Counts(acknowledged, Map.of(Counts.Kind.REPEATED, repeated)), 0, 0, 1, 0, 0, 0, 0);
     }
 
     private static Outcome counting(Counts.Kind kind, int count) {
-        return new Outcome(true, new Counts(200, Map.of(kind, count)), 0, 0, 1, 0, 0, 0);
+        return new Outcome(true, new Counts(200, Map.of(kind, count)), 0, 0, 1, 0, 0, 0, 0);
     }
 
     private static Outcome storing(int movedKeys, int copies) {
-        return new Outcome(true, new Counts(200, Map.of()), 0, movedKeys, copies, 0, 0, 0);
+        return new Outcome(true, new Counts(200, Map.of()), 0, movedKeys, copies, 0, 0, 0, 0);
     }
 
     /** The delay is at the affected broker. */
     private static Outcome delayed(int seconds) {
-        return new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, seconds * 1_000L, 0);
+        return new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, 0, seconds * 1_000L, 0);
     }
 
     private static Traffic failing(int count, long second) {

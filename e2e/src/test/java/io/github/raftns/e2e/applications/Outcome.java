@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param skipped those lost messages after which a later one of their key was read
  * @param movedKeys the keys whose messages were stored on both brokers
  * @param copies the most copies that were stored for one send
+ * @param copiedSends the sends of which more than one copy was stored
  * @param healthyDelayMillis the longest wait of a message on the healthy broker
  * @param affectedDelayMillis the same for the affected broker, without the time in which that did not run
  * @param recoveryMillis from the start of the event to the start of the last failed send
@@ -29,11 +30,15 @@ record Outcome(
         int skipped,
         int movedKeys,
         int copies,
+        int copiedSends,
         long healthyDelayMillis,
         long affectedDelayMillis,
         long recoveryMillis) {
-    /** The default timeout of a remoting client's send, less the rounding of its clock. */
-    private static final long SEND_TIMEOUT_MILLIS = 2_990;
+    /** The default timeout of a remoting client's send. */
+    private static final long SEND_TIMEOUT_MILLIS = 3_000;
+
+    /** The application reads its clock before the client does, and a busy machine can come in between. */
+    private static final long CLOCK_GAP_MAX_MILLIS = 200;
 
     private record Wait(boolean atHealthyBroker, long millis) {}
 
@@ -56,6 +61,7 @@ record Outcome(
                 .collect(Collectors.partitioningBy(
                         Wait::atHealthyBroker, Collectors.reducing(0L, Wait::millis, Math::max)));
         Traffic retried = cell.client() == Client.GRPC ? counted : withoutRetriesAtTheTimeout(counted);
+        Traffic stored = event.killsTheBroker() ? withoutSendsAtTheKill(retried, timeline) : retried;
         return new Outcome(
                 hadTraffic(traffic, workload, timeline),
                 traffic.countSince(
@@ -64,7 +70,8 @@ record Outcome(
                         .flatMap(send -> traffic.firstReadOrNewer(send).stream())
                         .count(),
                 workload.sendsByKey() ? traffic.movedKeys().size() : 0,
-                (event.killsTheBroker() ? withoutSendsAtTheKill(retried, timeline) : retried).mostCopiesOfOneSend(),
+                stored.mostCopiesOfOneSend(),
+                stored.copiedSends(),
                 longest.get(true),
                 longest.get(false),
                 counted.failed().stream()
@@ -74,14 +81,19 @@ record Outcome(
 
     /** A remoting client retries a send that has timed out only if its clock still shows the same millisecond. */
     private static Traffic withoutRetriesAtTheTimeout(Traffic traffic) {
-        Map<String, Long> timeouts = traffic.sends().stream()
-                .collect(Collectors.toMap(Send::id, send -> send.startMillis() + SEND_TIMEOUT_MILLIS, Math::max));
+        Map<String, Long> starts =
+                traffic.sends().stream().collect(Collectors.toMap(Send::id, Send::startMillis, Math::max));
         return new Traffic(
                 traffic.sends(),
                 traffic.receipts().stream()
                         .filter(receipt -> receipt.attempt().stream()
-                                .allMatch(attempt -> attempt.bornMillis() < timeouts.getOrDefault(receipt.id(), 0L)))
+                                .map(attempt -> attempt.bornMillis() - starts.getOrDefault(receipt.id(), 0L))
+                                .noneMatch(Outcome::isAtTheTimeout))
                         .toList());
+    }
+
+    private static boolean isAtTheTimeout(long millis) {
+        return millis >= SEND_TIMEOUT_MILLIS - 2 && millis <= SEND_TIMEOUT_MILLIS + CLOCK_GAP_MAX_MILLIS;
     }
 
     /** Chance decides whether a broker has stored such a message before it died, and so whether a retry is a copy. */

@@ -65,7 +65,7 @@ final class RouteLog {
 
     /**
      * A resumed broker closes the connection of a registration that was under way, and stock drops it until it has
-     * registered again. No client polls just then.
+     * registered again.
      */
     private boolean isDroppedOnlyAsItResumes(Entry entry, Timeline timeline) {
         return entry.server() == Side.Server.STOCK

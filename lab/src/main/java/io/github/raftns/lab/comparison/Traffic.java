@@ -19,6 +19,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -119,6 +120,15 @@ public record Traffic(List<Send> sends, List<Receipt> receipts) {
      * retries make such copies. A redelivery is none, and an application that repeats a message makes another send.
      */
     public int mostCopiesOfOneSend() {
+        return copiesOfEachSend().max().orElse(0);
+    }
+
+    /** Counts the sends that have more than one such copy. */
+    public int copiedSends() {
+        return (int) copiesOfEachSend().filter(copies -> copies > 1).count();
+    }
+
+    private IntStream copiesOfEachSend() {
         Set<String> ids = sends.stream().map(Send::id).collect(Collectors.toSet());
         Map<String, Set<String>> copies = new HashMap<>();
         for (Receipt receipt : receipts) {
@@ -127,7 +137,7 @@ public record Traffic(List<Send> sends, List<Receipt> receipts) {
                     .ifPresent(attempt -> copies.computeIfAbsent(attempt.messageId(), _ -> new HashSet<>())
                             .add(receipt.broker() + " " + attempt.bornMillis()));
         }
-        return copies.values().stream().mapToInt(Set::size).max().orElse(0);
+        return copies.values().stream().mapToInt(Set::size);
     }
 
     /** The condition sees all receipts, in their order. */
