@@ -25,7 +25,7 @@ final class OutageRows {
     private static final String DELAY = "longest delay of a read from the healthy broker, s";
     private static final String TIMES = "seconds until";
 
-    /** Each side has its own brokers, whose leases end 90 to 120 s after a hang. */
+    /** Stock removes a hung broker after 90 to 125 s, by the phase of its registrations, and raftns after about 120 s. */
     private static final Bound NO_WORSE_UNTIL_LEASE_ENDS = Bound.timesStock(1.5);
 
     private static final Bound CLOSED_WHEN_LEASE_ENDS = Bound.stockPlus(35);

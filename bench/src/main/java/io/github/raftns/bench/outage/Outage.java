@@ -33,7 +33,6 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     public static final String OLD_CLIENT = "4.7.1";
 
     public static final String NEW_CLIENT = "5.5.1";
-    private static final List<String> BOTH_CLIENTS = List.of(OLD_CLIENT, NEW_CLIENT);
     private static final String HEAP = "512m";
     private static final Map<String, String> EARLY_FENCE = Map.of("raft.fenceAfter", "5s", "raft.probeAfter", "1s");
 
@@ -55,20 +54,27 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return event.title() + (earlyFence ? ", unordered, fenceAfter=5s" : "");
     }
 
-    /** Repeats the hung broker of the README's chart. The further runs have only the chart's client, to save time. */
+    /**
+     * In a fault, each client has a run of its own, because both together can overload two cores. The hung broker of the
+     * README's chart is repeated with the chart's client.
+     */
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
-        int rounds = event == Event.BROKER_HANGS && !earlyFence ? setup.pace().rounds() : 1;
-        List<Map<ApplicationKind, Figures>> runs = new ArrayList<>(measure(List.of(this), BOTH_CLIENTS, setup));
-        while (runs.size() < rounds) {
-            runs.addAll(measure(List.of(this), List.of(NEW_CLIENT), setup));
+        List<String> clients = new ArrayList<>(List.of(OLD_CLIENT));
+        if (event.isFault() && !earlyFence) {
+            clients.addAll(Collections.nCopies(
+                    event == Event.BROKER_HANGS ? setup.pace().rounds() : 1, NEW_CLIENT));
+        }
+        List<Map<ApplicationKind, Figures>> runs = new ArrayList<>();
+        for (String client : clients) {
+            runs.addAll(measure(List.of(this), client, setup));
         }
         return Rounds.ofOutage(runs);
     }
 
     /** Measures one run of each outage at the same time, and returns the results by the name of the benchmark. */
     public static Map<String, Rounds> runTogether(List<Outage> outages, Setup setup) throws InterruptedException {
-        List<Map<ApplicationKind, Figures>> runs = measure(outages, BOTH_CLIENTS, setup);
+        List<Map<ApplicationKind, Figures>> runs = measure(outages, OLD_CLIENT, setup);
         Map<String, Rounds> results = new LinkedHashMap<>();
         for (int i = 0; i < outages.size(); i++) {
             results.put(outages.get(i).name(), Rounds.ofOutage(List.of(runs.get(i))));
@@ -81,12 +87,12 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
      *
      * @return the figures of each outage, in their order
      */
-    private static List<Map<ApplicationKind, Figures>> measure(List<Outage> outages, List<String> clients, Setup setup)
+    private static List<Map<ApplicationKind, Figures>> measure(List<Outage> outages, String client, Setup setup)
             throws InterruptedException {
         try (Resources resources = new Resources()) {
             List<List<Deployment>> deployments = new ArrayList<>();
             for (Outage outage : outages) {
-                deployments.add(outage.deploy(clients, setup, resources));
+                deployments.add(outage.deploy(client, setup, resources));
             }
             List<Deployment> all = deployments.stream().flatMap(List::stream).toList();
             for (Deployment deployment : all) {
@@ -121,8 +127,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return finished;
     }
 
-    private List<Deployment> deploy(List<String> clients, Setup setup, Resources resources)
-            throws InterruptedException {
+    private List<Deployment> deploy(String client, Setup setup, Resources resources) throws InterruptedException {
         Launcher launcher = setup.launcher();
         List<Deployment> deployments = new ArrayList<>();
         for (boolean stock : setup.withStock() && !earlyFence ? List.of(true, false) : List.of(false)) {
@@ -130,7 +135,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                     ? launcher.stock(name(), HEAP)
                     : launcher.raftns(name(), HEAP, earlyFence ? EARLY_FENCE : Map.of());
             resources.add(servers, Server::close);
-            List<ApplicationKind> kinds = kinds(clients)
+            List<ApplicationKind> kinds = kinds(client)
                     .filter(kind -> kind.side().hasStockServers() == stock)
                     .toList();
             deployments.add(resources.add(
@@ -147,19 +152,12 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return deployments;
     }
 
-    /** The client's release and resends make no difference to a change of routes or to the time of the fence. */
-    private Stream<ApplicationKind> kinds(List<String> clients) {
-        if (!event.isFault() || earlyFence) {
-            return Stream.of(
-                            Side.STOCK,
-                            Side.STOCK_AT_ITS_BEST,
-                            Side.RAFTNS,
-                            Side.RAFTNS_AT_ITS_BEST,
-                            Side.RAFTNS_AND_AGENT)
-                    .map(side -> new ApplicationKind(side, OLD_CLIENT));
-        }
-        return clients.stream()
-                .flatMap(client -> Stream.of(Side.values()).map(side -> new ApplicationKind(side, client)));
+    /** Resends make no difference to a change of routes or to the time of the fence. */
+    private Stream<ApplicationKind> kinds(String client) {
+        return Stream.of(Side.values())
+                .filter(side ->
+                        (event.isFault() && !earlyFence) || (side != Side.STOCK_AND_AGENT && side != Side.RESENDING))
+                .map(side -> new ApplicationKind(side, client));
     }
 
     private Duration limit(Duration usual) {
