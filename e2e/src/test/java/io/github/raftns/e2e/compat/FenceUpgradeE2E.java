@@ -143,7 +143,7 @@ final class FenceUpgradeE2E {
                 .withFirstTransactionCheckAfter(Duration.ofHours(1));
     }
 
-    /** The first node also goes back once. Every new leader starts the silent master's lease again. */
+    /** The first node also goes back once. A restarted node starts the silent master's lease again. */
     private void rollDuringTheFence() throws IOException, InterruptedException {
         RaftnsNode first = cluster.nodes().get(0);
         RaftnsNode last = cluster.nodes().get(2);

@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -11,10 +13,10 @@ import java.util.Map;
 
 /**
  * Checks that the leader expires a broker for one of three reasons only. Either its lease ran out while the leader led
- * and ran, and no node in contact with the leader received anything from it. Or it closed all its connections and its
- * address answered no node during the grace period, which proves nothing about a running native broker. Or it is
- * fenced for its silence, has missed a registration, and has no connection to the leader. The check applies
- * at the moment of the proposal, since later events cannot be known.
+ * and ran, or under any leader if it was fenced for its silence, and no node in contact with the leader received
+ * anything from it. Or it closed all its connections and its address answered no node during the grace period, which
+ * proves nothing about a running native broker. Or it is fenced for its silence, has missed a registration, and has no
+ * connection to the leader. The check applies at the moment of the proposal, since later events cannot be known.
  */
 final class JustifiedRemovalInvariant implements Invariant {
     private static final long TOLERANCE = 300 * EventScheduler.MILLI;
@@ -24,6 +26,7 @@ final class JustifiedRemovalInvariant implements Invariant {
 
     private final SimulatedCluster scene;
     private final Map<Judged, String> wrong = new HashMap<>();
+    private final Map<Judged, Long> fencedAt = new HashMap<>();
 
     JustifiedRemovalInvariant(SimulatedCluster scene) {
         this.scene = scene;
@@ -53,7 +56,9 @@ final class JustifiedRemovalInvariant implements Invariant {
         long now = scene.world().now();
         long timeout = SimulatedCluster.timeout(replica);
         long sign = scene.lastKnownSign(identity, replica.epoch(), leader);
-        long silence = leader.ranAsLeader(sign);
+        boolean wasFencedSince =
+                fencedAt.getOrDefault(new Judged(replica.key(), replica.epoch()), Long.MIN_VALUE) > sign;
+        long silence = wasFencedSince ? now - sign : leader.ranAsLeader(sign);
         if (silence >= timeout - TOLERANCE) {
             return null;
         }
@@ -67,7 +72,7 @@ final class JustifiedRemovalInvariant implements Invariant {
             if (node.isUp() && broker.hasChannelAt(node, identity)) {
                 return "n" + node.number() + " has a channel of it, and its last contact is "
                         + (now - sign) / EventScheduler.MILLI + " ms old, " + silence / EventScheduler.MILLI
-                        + " ms of which its leader ran as leader, its timeout " + timeout / EventScheduler.MILLI
+                        + " ms of which count against its lease, its timeout " + timeout / EventScheduler.MILLI
                         + " ms";
             }
         }
@@ -80,6 +85,12 @@ final class JustifiedRemovalInvariant implements Invariant {
 
     @Override
     public void committed(CommittedEntry entry) {
+        if (entry.command() instanceof FenceBroker fence
+                && fence.cause() == FenceCause.MERELY_SILENT
+                && entry.outcome().isSuccess()) {
+            fencedAt.put(
+                    new Judged(fence.broker(), fence.epoch()), scene.world().now());
+        }
         if (entry.command() instanceof ExpireBroker eviction && entry.outcome().isSuccess()) {
             String problem = wrong.get(new Judged(eviction.broker(), eviction.epoch()));
             if (problem != null) {

@@ -28,9 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Tracks, on the leader and for one term, which brokers are alive, and starts the eviction of those that are not. Every
- * broker begins the term with a full lease, because a new leader cannot know what its predecessor received. Results
- * that arrive after {@link #close} start nothing.
+ * Tracks, on the leader and for one term, which brokers are alive, and starts the eviction of those that are not. A
+ * broker begins the term with a full lease unless it is fenced as silent, because a new leader cannot know what its
+ * predecessor received. Results that arrive after {@link #close} start nothing.
  *
  * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link TrackedBroker}
  * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
@@ -265,6 +265,17 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 .forEach(each -> each.onAddressShared(
                         shared.latestEpoch(each.registered().address()), now));
         initialized = true;
+    }
+
+    /**
+     * Lets a silent broker's lease count from when this node saw its fence, since a heartbeat would have lifted that.
+     * Otherwise each election would keep a hung master in the routes for another whole lease.
+     */
+    void startLeaseAtFence(BrokerDirectory.Registered fenced, long seenNanos) {
+        TrackedBroker state = brokers.get(fenced.broker());
+        if (state != null && state.registered().equals(fenced)) {
+            state.startLeaseAt(brokers.sinceLeadership(seenNanos));
+        }
     }
 
     /** Stores the current version of a tracked registration, and reports a change of its fence. */

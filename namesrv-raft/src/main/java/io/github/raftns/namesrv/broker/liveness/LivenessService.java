@@ -22,6 +22,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -105,6 +106,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
 
     // Liveness thread only.
     private final ReachabilityTracker reachability;
+    private final Map<BrokerDirectory.Registered, Long> fencedSinceNanos = new HashMap<>(); // of merely silent brokers
     private BrokerHeartbeatManager heartbeatManager; // null unless this node leads, or may lead again in this term
     private boolean suspended;
     private long suspendedNanos;
@@ -392,6 +394,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 owner,
                 ports.clock().nanoTime());
         heartbeatManager.follow(ports.directory().take());
+        fencedSinceNanos.forEach(heartbeatManager::startLeaseAtFence);
     }
 
     /**
@@ -416,8 +419,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             reportedDisconnects.removeIf(each -> each.term().compareTo(leadership.term()) <= 0);
         }
         ports.prober().closeUnusedFor(Duration.ZERO);
-        // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that
-        // is elected but has not begun to lead sends no report either.
+        // Without a leader the heartbeats stay buffered for the next one. A node that is elected but has not begun to
+        // lead sends no report either.
         leader(leadership).ifPresent(to -> report(to, leadership.term()));
     }
 
@@ -459,6 +462,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         heartbeats.forget(isGone);
         channels.forget(isGone);
         reachability.follow(registered, ports.clock().nanoTime());
+        fencedSinceNanos.keySet().removeIf(each -> !each.equals(registered.get(each.broker())));
+        snapshot.brokers().stream()
+                .filter(each -> each.fence() == FenceCause.MERELY_SILENT)
+                .forEach(
+                        each -> fencedSinceNanos.putIfAbsent(each, ports.clock().nanoTime()));
         return Optional.of(snapshot);
     }
 

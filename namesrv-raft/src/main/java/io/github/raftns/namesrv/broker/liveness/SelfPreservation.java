@@ -68,7 +68,7 @@ final class SelfPreservation {
         }
     }
 
-    /** Called when the term ends. The next leader starts with full leases and decides for itself. */
+    /** Called when the term ends. The next leader decides for itself. */
     void close() {
         if (on) {
             off("this node does not lead any more");

@@ -113,6 +113,10 @@ final class TrackedBroker {
         lease = lease.lasting(now.timeoutMillis(), defaultTimeout);
     }
 
+    void startLeaseAt(long nanos) {
+        lease = new Lease(nanos, lease.timeoutNanos(), false);
+    }
+
     void grantSecondLease() {
         lease = lease.spare();
     }

@@ -337,6 +337,52 @@ class FenceTest {
     }
 
     @Test
+    void anElectionDoesNotRestartTheLeaseOfAHungBroker() {
+        hangsUntilAnElection(100_000);
+
+        world.pass(19_000);
+        assertThat(world.isRegistered("a")).isTrue();
+        world.pass(14_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aFencedBrokerThatAMemberHasHeardWithoutALeaderKeepsItsRegistration() {
+        hangsUntilAnElection(300_000);
+        world.membersReply(1, false, 20_000);
+
+        world.passAnswering(5_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+    }
+
+    @Test
+    void aFenceThatWasLiftedShortensNoLaterLease() {
+        Epoch epoch = world.proven("a");
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(100_000);
+        world.heartbeat("a", epoch);
+        world.pass(20_000);
+        assertThat(world.isFenced("a")).isTrue();
+
+        world.leadsNextTerm();
+        world.pass(100_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+    }
+
+    private void hangsUntilAnElection(long millis) {
+        world.heartbeat("a", world.proven("a"));
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(20_000);
+        world.follows();
+        world.pass(millis - 20_000);
+        assertThat(world.isFenced("a")).isTrue();
+        world.leadsNextTerm();
+    }
+
+    @Test
     void aNewLeaderFencesNobodyBeforeItHasLedForTheFenceTimeout() {
         world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
