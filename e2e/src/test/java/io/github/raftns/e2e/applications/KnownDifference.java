@@ -67,6 +67,9 @@ enum KnownDifference {
     /** The sends that reach a hung broker before the agent avoids it are slow behind a proxy, which repeats them. */
     FAST_SENDS(Case::hasFastSends, Map.of(SLOW, 5, REPEATED, 5)),
 
+    /** A producer that starts in a hang picks its first queue at random, before the agent can know that a broker is sick. */
+    FIRST_SEND_IN_A_HANG(at -> at.workload() == Workload.FREE_STARTING, Map.of(LAST_FAILED_SEND, 16)),
+
     /** Stock finds an expired broker up to 5 s later. Until then, each send to it fails only after its timeout. */
     SCAN_FOR_EXPIRED_BROKERS(
             at -> at.event() == Event.PAUSE_PAST_LEASE && at.workload().sendsByKey(), Map.of(FAILED, 10)),
