@@ -8,15 +8,17 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.StockTiming;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Checks that the leader expires a broker for one of three reasons only. Either its lease ran out while the leader led
- * and ran, or under any leader if it was fenced for its silence, and no node in contact with the leader received
- * anything from it. Or it closed all its connections and its address answered no node during the grace period, which
- * proves nothing about a running native broker. Or it is fenced for its silence, has missed a registration, and has no
- * connection to the leader. The check applies at the moment of the proposal, since later events cannot be known.
+ * and ran, and no node in contact with the leader received anything from it. Or it closed all its connections and its
+ * address answered no node during the grace period, which proves nothing about a running native broker. Or it is fenced
+ * for its silence, has missed a registration, and has no connection to the leader. The check applies at the moment of
+ * the proposal, since later events cannot be known. A lease may also begin at a fence under a former leader, if the
+ * present one has led long enough for a reconnect.
  */
 final class JustifiedRemovalInvariant implements Invariant {
     private static final long TOLERANCE = 300 * EventScheduler.MILLI;
@@ -58,7 +60,8 @@ final class JustifiedRemovalInvariant implements Invariant {
         long sign = scene.lastKnownSign(identity, replica.epoch(), leader);
         boolean wasFencedSince =
                 fencedAt.getOrDefault(new Judged(replica.key(), replica.epoch()), Long.MIN_VALUE) > sign;
-        long silence = wasFencedSince ? now - sign : leader.ranAsLeader(sign);
+        long led = leader.ranAsLeader(sign);
+        long silence = wasFencedSince && led >= StockTiming.LONGEST_RECONNECT.toNanos() - TOLERANCE ? now - sign : led;
         if (silence >= timeout - TOLERANCE) {
             return null;
         }

@@ -268,13 +268,14 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /**
-     * Lets a silent broker's lease count from when this node saw its fence, since a heartbeat would have lifted that.
-     * Otherwise each election would keep a hung master in the routes for another whole lease.
+     * Lets a silent broker's lease count from when this node saw its fence, or each election would keep a hung master in
+     * the routes for another whole lease. The broker may have resumed while no leader could hear it, so it keeps the time
+     * that it needs to reconnect and register.
      */
     void startLeaseAtFence(BrokerDirectory.Registered fenced, long seenNanos) {
         TrackedBroker state = brokers.get(fenced.broker());
         if (state != null && state.registered().equals(fenced)) {
-            state.startLeaseAt(brokers.sinceLeadership(seenNanos));
+            state.backdateLease(brokers.sinceLeadership(seenNanos));
         }
     }
 

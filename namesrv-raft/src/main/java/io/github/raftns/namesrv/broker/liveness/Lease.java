@@ -29,6 +29,12 @@ record Lease(long fromNanos, long timeoutNanos, boolean spared) {
         return nanos > fromNanos ? new Lease(nanos, timeoutNanos, false) : this;
     }
 
+    /** Moves the start back to that time, but only so far that this much remains from the present start. */
+    Lease backdated(long nanos, Duration remaining) {
+        long earliest = fromNanos + remaining.toNanos() - timeoutNanos;
+        return new Lease(Math.min(fromNanos, Math.max(nanos, earliest)), timeoutNanos, spared);
+    }
+
     /** Postpones the start by that much, but not beyond now, unless the start is in the future already. */
     Lease postponed(long nanos, long nowNanos) {
         long later = fromNanos + nanos;

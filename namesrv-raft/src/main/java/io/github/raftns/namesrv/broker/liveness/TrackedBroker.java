@@ -113,8 +113,8 @@ final class TrackedBroker {
         lease = lease.lasting(now.timeoutMillis(), defaultTimeout);
     }
 
-    void startLeaseAt(long nanos) {
-        lease = new Lease(nanos, lease.timeoutNanos(), false);
+    void backdateLease(long nanos) {
+        lease = lease.backdated(nanos, StockTiming.LONGEST_RECONNECT);
     }
 
     void grantSecondLease() {

@@ -338,9 +338,9 @@ class FenceTest {
 
     @Test
     void anElectionDoesNotRestartTheLeaseOfAHungBroker() {
-        hangsUntilAnElection(100_000);
+        hangsUntilAnElection(40_000);
 
-        world.pass(19_000);
+        world.pass(79_000);
         assertThat(world.isRegistered("a")).isTrue();
         world.pass(14_000);
 
@@ -348,13 +348,14 @@ class FenceTest {
     }
 
     @Test
-    void aFencedBrokerThatAMemberHasHeardWithoutALeaderKeepsItsRegistration() {
+    void aFencedBrokerHasTimeToReconnectHoweverLongNoLeaderCouldHearIt() {
         hangsUntilAnElection(300_000);
-        world.membersReply(1, false, 20_000);
 
-        world.passAnswering(5_000);
-
+        world.pass(69_000);
         assertThat(world.isRegistered("a")).isTrue();
+        world.pass(4_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
     }
 
     @Test
