@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads from raftns nodes or stock NameServers. It stays with the first one that answers. */
 public final class NameServers {
@@ -102,6 +103,16 @@ public final class NameServers {
         return routes(List.of(Broker.SELF_TEST_TOPIC), route -> queuesOf(route, broker)).values().stream()
                 .flatMap(Optional::stream)
                 .anyMatch(queues -> !queues.permission().isWritable());
+    }
+
+    /** Returns the broker names whose master is fenced. Most routes still show those as writable. */
+    public Set<BrokerName> withFencedMaster() {
+        return first(server -> ask(server, NodeConnection::isNode)
+                ? ask(server, NodeConnection::brokers).getBrokersList().stream()
+                        .filter(row -> row.getFenced() && row.getId() == 0)
+                        .map(row -> new BrokerName(row.getName()))
+                        .collect(Collectors.toSet())
+                : Set.of());
     }
 
     /** Returns the leader's line about each failover group that has no master or is held. Routes may not show those. */

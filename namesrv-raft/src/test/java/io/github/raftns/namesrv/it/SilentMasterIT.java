@@ -42,18 +42,22 @@ class SilentMasterIT {
             assertThat(cluster.route("orders")).isEqualTo(ordersBefore);
             assertThat(operator.run("brokers")).contains("the fence closes it for no topic");
             assertThat(operator.run("explain", "orders"))
-                    .contains("not named as unordered", "ns topics unordered --add=orders");
+                    .contains("not named as unordered", "ns topics unordered --add=orders")
+                    .contains("Sends still go to the fenced master of hung, and fail.");
+            assertThat(operator.fail("drain", "healthy", "--dry-run"))
+                    .contains("orders", "hung does not count as writable");
             assertThat(operator.run("events")).contains("close it for sending only for unordered topics");
 
             operator.run("topics", "unordered", "--add=orders,al*");
-            assertThat(operator.run("brokers")).contains("the fence closes it for orders, of its 2 topics");
+            assertThat(operator.run("brokers")).contains("the fence closes it for 1 of its 2 topics: orders");
             assertThat(operator.run("brokers", "--json"))
                     .contains("\"closedTopics\":1,\"closedTopicNames\":[\"orders\"]");
             assertThat(cluster.page(1, "/api/brokers")).contains("\"closedTopicNames\":[\"orders\"]");
-            assertThat(cluster.page(1, "/api/problems?states=true")).contains("the fence closes it for orders");
+            assertThat(cluster.page(1, "/api/problems?states=true"))
+                    .contains("the fence closes it for 1 of its 2 topics");
             assertThat(operator.run("explain", "orders"))
                     .contains("is named as unordered", "without its write permission")
-                    .doesNotContain("--add");
+                    .doesNotContain("--add", "Sends still go");
             assertThat(cluster.route("alone")).isEqualTo(before);
             assertThat(operator.run("route", "orders"))
                     .containsPattern("healthy .* rw ")
@@ -93,7 +97,8 @@ class SilentMasterIT {
                     .contains("nothing was changed", "the pattern 'logs-*' matches it");
             assertThat(CommandLine.nsInThisJvm(ns.arguments("topics", "unordered", "--add", "clicks,*-a")))
                     .satisfies(result -> assertThat(result.code()).isEqualTo(2))
-                    .satisfies(result -> assertThat(result.output()).contains("only at the end"));
+                    .satisfies(result -> assertThat(result.output()).contains("only at the end", "*-a"));
+            assertThat(ns.fail("topics", "unordered", "--add", "logs- *")).contains("must be added alone");
 
             assertThat(ns.run("topics", "unordered", "--remove", "clikcs", "--json"))
                     .isEqualTo("[{\"pattern\":\"logs-*\",\"topics\":2}]\n");

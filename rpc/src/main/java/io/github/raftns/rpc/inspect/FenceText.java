@@ -14,14 +14,14 @@ public final class FenceText {
     private static String closedTopics(BrokerRow broker) {
         int closed = broker.getClosedTopics();
         if (closed == 0) {
-            return "the fence closes it for no topic";
+            return "the fence closes it for no topic, so sends to it fail";
         }
         int unnamed = closed - broker.getClosedTopicNamesCount();
         return "the fence closes it for "
                 + (closed == broker.getTopics()
                         ? "all its topics"
-                        : String.join(", ", broker.getClosedTopicNamesList())
-                                + (unnamed == 0 ? "" : " and " + unnamed + " more") + ", of its " + broker.getTopics()
-                                + " topics");
+                        : closed + " of its " + broker.getTopics() + " topics: "
+                                + String.join(", ", broker.getClosedTopicNamesList())
+                                + (unnamed == 0 ? "" : " and " + unnamed + " more"));
     }
 }

@@ -49,7 +49,7 @@ public final class UnorderedTopics {
     public static String checkPattern(String pattern) {
         Names.check("topic", pattern);
         if (pattern.substring(0, pattern.length() - 1).contains(WILDCARD)) {
-            throw new IllegalArgumentException("a * may stand only at the end, as in logs-*");
+            throw new IllegalArgumentException("a * may stand only at the end, as in logs-*, and not as in " + pattern);
         }
         return pattern;
     }

@@ -78,6 +78,8 @@ public final class DrainCommand implements Callable<Integer> {
     @Mixin
     private BrokerSecurityOptions security;
 
+    private Set<BrokerName> fenced = Set.of();
+
     DrainCommand() {}
 
     @Override
@@ -92,7 +94,7 @@ public final class DrainCommand implements Callable<Integer> {
             List<HostPort> leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
             NameServers servers = nodes.nameServers(leaderFirst);
             if (dryRun) {
-                Placement placement = Placement.read(servers, nodes.progress(ns));
+                Placement placement = readRoutes(servers, nodes);
                 placement.master(broker, servers);
                 return listLastWritable(withTopicsInUse(placement, brokers));
             }
@@ -111,6 +113,11 @@ public final class DrainCommand implements Callable<Integer> {
                             waiting.options(),
                             nodes.progress(ns)));
         }
+    }
+
+    private Placement readRoutes(NameServers servers, Nodes nodes) {
+        fenced = servers.withFencedMaster();
+        return Placement.read(servers, nodes.progress(ns));
     }
 
     private Placement withTopicsInUse(Placement placement, BrokerConnector brokers) {
@@ -136,13 +143,18 @@ public final class DrainCommand implements Callable<Integer> {
     }
 
     private List<String> lastWritable(Placement placement) {
-        return placement.writableOnlyAt(broker, true).stream()
+        return placement.writableOnlyAt(broker, true, fenced).stream()
                 .map(TopicName::value)
                 .toList();
     }
 
     private void noteSpecialCases(Placement placement) {
-        List<TopicName> topics = new ArrayList<>(placement.writableOnlyAt(broker, true));
+        fenced.stream()
+                .filter(other -> !other.equals(broker))
+                .map(BrokerName::value)
+                .sorted()
+                .forEach(other -> ns.note(other + " does not count as writable, because its master is fenced"));
+        List<TopicName> topics = new ArrayList<>(placement.writableOnlyAt(broker, true, fenced));
         if (topics.contains(SystemTopics.AUTO_CREATION)) {
             ns.note(SystemTopics.AUTO_CREATION + " serves the sends to new topics, and cannot be copied; if they are"
                     + " needed, start another broker with autoCreateTopicEnable");
@@ -151,7 +163,7 @@ public final class DrainCommand implements Callable<Integer> {
             ns.note(SystemTopics.TRACES + " takes the traces of messages, and cannot be copied; if they are needed,"
                     + " start another broker with traceTopicEnable");
         }
-        topics.removeAll(Set.copyOf(placement.writableOnlyAt(broker, false)));
+        topics.removeAll(Set.copyOf(placement.writableOnlyAt(broker, false, fenced)));
         if (!topics.isEmpty()) {
             ns.note("the sends to " + Phrases.some(topics) + " fail only if producers stay in the zone of " + broker
                     + " (rocketmq.zone.mode); those need another broker in that zone");
@@ -170,7 +182,7 @@ public final class DrainCommand implements Callable<Integer> {
         Optional<Placement> placement = Optional.empty();
         Optional<String> unread = Optional.empty();
         try {
-            placement = Optional.of(Placement.read(servers, nodes.progress(ns)));
+            placement = Optional.of(readRoutes(servers, nodes));
         } catch (TopicsFailure failed) {
             unread = Optional.of(failed.getMessage());
         }

@@ -63,6 +63,10 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliFailure {
         parent.refuseCluster();
+        if (added.contains("*") && added.size() > 1) {
+            throw new CliFailure("nothing was changed, because '*' names all topics, and so must be added alone; for a"
+                    + " prefix, write it without a space, as in logs-*");
+        }
         NsContext ns = parent.ns();
         try (NameServerClient client = NameServerClient.start(ns.clientOptions())) {
             NameServer cluster = reading.of(client);

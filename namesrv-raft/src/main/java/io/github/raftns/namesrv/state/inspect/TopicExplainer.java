@@ -114,9 +114,20 @@ public final class TopicExplainer {
                 .setReadable(readable > 0)
                 .setOrderMark(view.orderMark(topic).map(OrderMark::name).orElse(""))
                 .setUnordered(facts.isUnordered())
-                .setSummary(words.summary(route.size(), writable, readable))
+                .setSummary(words.summary(route.size(), writable, readable) + failingSends(route))
                 .addAllRoute(route)
                 .addAllFindings(findings);
+    }
+
+    /** A fenced master does not count as writable, which alone would read as if producers left it out. */
+    private String failingSends(List<RouteEntry> route) {
+        List<String> hung = route.stream()
+                .filter(entry -> entry.getMasterFenced() && getsSends(entry))
+                .map(RouteEntry::getBroker)
+                .toList();
+        return hung.isEmpty()
+                ? ""
+                : " Sends still go to the fenced master of " + String.join(", ", hung) + ", and fail.";
     }
 
     private List<RouteEntry> entries(TopicRoute route) {
@@ -148,8 +159,11 @@ public final class TopicExplainer {
 
     /** A stock producer skips a broker name without a master. */
     private boolean isWritable(RouteEntry entry) {
+        return getsSends(entry) && !entry.getMasterFenced();
+    }
+
+    private boolean getsSends(RouteEntry entry) {
         return !entry.getMasterAddress().isEmpty()
-                && !entry.getMasterFenced()
                 && order.map(configuration -> configuration.names(entry.getBroker()))
                         .orElse(Permission.of(entry.getPermission()).isWritable() && entry.getWriteQueues() > 0);
     }

@@ -157,7 +157,8 @@ class TopicExplainerTest {
         assertThat(only("Orders", "fenced").getDetail())
                 .contains("keeps its write permission, because no other writable master");
         assertThat(cluster.explain("Orders").getSummary())
-                .endsWith("Producers can send to none, and consumers can read from none.");
+                .endsWith("Producers can send to none, and consumers can read from none. Sends still go to the fenced"
+                        + " master of broker-a, and fail.");
 
         cluster.register(broker("broker-b").with("Orders"));
         assertThat(only("Orders", "fenced").getDetail()).contains("stays in the route without its write permission");
