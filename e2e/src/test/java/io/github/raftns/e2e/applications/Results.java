@@ -62,8 +62,9 @@ final class Results {
                                 || send.endMillis() < timeline.eventMillis()
                                 || send.startMillis() > timeline.eventEndMillis()))
                 .distinct()
-                .filter(send ->
-                        send.broker().equals(BrokerPair.HEALTHY) && send.startMillis() >= timeline.countFromMillis())
+                .filter(send -> send.startMillis() >= timeline.countFromMillis())
+                // A gRPC client does not learn the broker, but both are healthy before the event.
+                .filter(send -> send.broker().equals(BrokerPair.HEALTHY) || send.endMillis() < timeline.eventMillis())
                 .mapToLong(send -> send.endMillis() - send.startMillis())
                 .sorted()
                 .toArray();
