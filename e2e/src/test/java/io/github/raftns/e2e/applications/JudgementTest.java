@@ -297,8 +297,18 @@ final class JudgementTest {
 
     @Test
     void aMessageThatIsPoppedAsTheBrokerPausesMayStayInvisibleOnlyInASingleRun() {
-        assertExcusedOnlyInASingleRunWithDefaults(
-                new Cell(Workload.FREE, Client.GRPC), RAFTNS_WITH_AGENT, JudgementTest::delayed, 65);
+        assertExcusedOnlyInASingleRun(
+                PAUSE, new Cell(Workload.FREE, Client.GRPC), RAFTNS_WITH_AGENT, JudgementTest::delayed, 65);
+    }
+
+    @Test
+    void allAttemptsOfASendMayGoToThePausedBrokerOnlyInASingleRun() {
+        assertExcusedOnlyInASingleRun(
+                PAUSE,
+                new Cell(Workload.FREE, Client.GRPC),
+                RAFTNS,
+                seconds -> new Outcome(true, new Counts(200, Map.of()), 0, 0, 1, 0, 0, 0, seconds * 1_000L),
+                25);
     }
 
     @Test
@@ -356,14 +366,23 @@ final class JudgementTest {
 
     private static void assertExcusedOnlyInASingleRunWithDefaults(
             Cell cell, Side side, IntFunction<Outcome> withFigure, int limit) {
-        IntFunction<Map<Side, Outcome>> sides = value -> Map.of(
+        assertExcusedOnlyInASingleRun(PAUSE.withDefaults(), cell, side, withFigure, limit);
+        assertThat(Judgement.failures(PAUSE, Map.of(cell, besideStock(side, withFigure, limit))))
+                .hasSize(1);
+    }
+
+    private static Map<Side, Outcome> besideStock(Side side, IntFunction<Outcome> withFigure, int value) {
+        return Map.of(
                 Side.STOCK, withFigure.apply(0), STOCK_WITH_AGENT, withFigure.apply(0), side, withFigure.apply(value));
-        Part part = PAUSE.withDefaults();
+    }
+
+    private static void assertExcusedOnlyInASingleRun(
+            Part part, Cell cell, Side side, IntFunction<Outcome> withFigure, int limit) {
+        IntFunction<Map<Side, Outcome>> sides = value -> besideStock(side, withFigure, value);
 
         assertThat(Judgement.failures(part, Map.of(cell, sides.apply(limit)))).isEmpty();
         assertThat(Judgement.failures(part, Map.of(cell, sides.apply(limit + 1))))
                 .hasSize(1);
-        assertThat(Judgement.failures(PAUSE, Map.of(cell, sides.apply(limit)))).hasSize(1);
         assertThat(failsTrials(part.repeating(cell), withFigure.apply(0), withFigure.apply(limit), 0, Trials.COUNT))
                 .isTrue();
     }

@@ -123,12 +123,14 @@ enum KnownDifference {
             Map.of(HEALTHY_BROKER_DELAY, 30, LATE, 12)),
 
     /**
-     * A broker may pop a message just before its pause or just after it, for a request whose connection a default proxy
-     * has closed. The message then stays invisible for a minute. Only the fast sends come just as the broker pauses.
+     * A broker may pop a message just before its pause or soon after it, for a request that the proxy has given up. The
+     * message then stays invisible for a minute.
      */
-    POPPED_AS_THE_BROKER_PAUSES(
-            at -> at.closesConnectionsInAPause() && at.cell().client() == Client.GRPC && at.hasFastSends(),
-            Map.of(AFFECTED_BROKER_DELAY, 65)),
+    POPPED_AS_THE_BROKER_PAUSES(Case::sendsFreelyThroughAProxyInAPause, Map.of(AFFECTED_BROKER_DELAY, 65)),
+
+    /** A proxy picks a queue for each of a send's three attempts, and by chance all may be on the paused broker. */
+    ALL_ATTEMPTS_AT_THE_PAUSED_BROKER(
+            at -> at.sendsFreelyThroughAProxyInAPause() && !at.hasAgent(), Map.of(LAST_FAILED_SEND, 25)),
 
     /**
      * A killed broker may return just between the lookups of two sides, and a default consumer may miss the heartbeat
@@ -152,6 +154,7 @@ enum KnownDifference {
             SEND_ENDED_BY_A_CLOSE,
             RETRY_CLOSES_THE_HEALTHY_CONNECTION,
             POPPED_AS_THE_BROKER_PAUSES,
+            ALL_ATTEMPTS_AT_THE_PAUSED_BROKER,
             RETURNED_BROKER_MISSED);
 
     /** Describes what is compared. */
@@ -175,6 +178,10 @@ enum KnownDifference {
 
         boolean closesConnectionsInAPause() {
             return part.hasDefaults() && event().isPause() && cell.client().closesAfterTimeout();
+        }
+
+        boolean sendsFreelyThroughAProxyInAPause() {
+            return event() == Event.PAUSE && cell.client() == Client.GRPC && workload() == Workload.FREE;
         }
 
         boolean hasFastSends() {
