@@ -106,7 +106,7 @@ public final class NameServers {
     }
 
     /** Returns the broker names whose master is fenced. Most routes still show those as writable. */
-    public Set<BrokerName> withFencedMaster() {
+    public Set<BrokerName> fencedMasters() {
         return first(server -> ask(server, NodeConnection::isNode)
                 ? ask(server, NodeConnection::brokers).getBrokersList().stream()
                         .filter(row -> row.getFenced() && row.getId() == 0)

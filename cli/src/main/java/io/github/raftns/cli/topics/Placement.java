@@ -187,15 +187,15 @@ public final class Placement {
      * Returns the topics whose producers send only to this broker name. A drain does not close a static topic.
      *
      * @param withinZone whether the producers stay in the broker's zone, if it has one
-     * @param hung the broker names that take no sends, whatever the routes say
+     * @param fenced the other broker names that take no sends, whatever the routes say
      */
-    public List<TopicName> writableOnlyAt(BrokerName name, boolean withinZone, Set<BrokerName> hung) {
+    public List<TopicName> writableOnlyAt(BrokerName name, boolean withinZone, Collection<BrokerName> fenced) {
         Optional<String> zone = zoneOf(name).filter(any -> withinZone);
         return routes.keySet().stream()
                 .filter(topic -> (!isSystem(topic) || isSwitchedOnBySetting(topic))
                         && !routes.get(topic).isStatic())
                 .filter(topic -> routes.get(topic).writable().stream()
-                        .filter(writable -> writable.equals(name) || !hung.contains(writable))
+                        .filter(writable -> !fenced.contains(writable))
                         .filter(writable -> zone.isEmpty() || zoneOf(writable).equals(zone))
                         .toList()
                         .equals(List.of(name)))

@@ -126,11 +126,11 @@ enum KnownDifference {
      * A broker may pop a message just before its pause or soon after it, for a request that the proxy has given up. The
      * message then stays invisible for a minute.
      */
-    POPPED_AS_THE_BROKER_PAUSES(Case::sendsFreelyThroughAProxyInAPause, Map.of(AFFECTED_BROKER_DELAY, 65)),
+    POPPED_AS_THE_BROKER_PAUSES(Case::sendsWithoutKeysThroughAProxyInAPause, Map.of(AFFECTED_BROKER_DELAY, 65)),
 
     /** A proxy picks a queue for each of a send's three attempts, and by chance all may be on the paused broker. */
     ALL_ATTEMPTS_AT_THE_PAUSED_BROKER(
-            at -> at.sendsFreelyThroughAProxyInAPause() && !at.hasAgent(), Map.of(LAST_FAILED_SEND, 25)),
+            at -> at.sendsWithoutKeysThroughAProxyInAPause() && !at.hasAgent(), Map.of(LAST_FAILED_SEND, 25)),
 
     /**
      * A killed broker may return just between the lookups of two sides, and a default consumer may miss the heartbeat
@@ -180,7 +180,7 @@ enum KnownDifference {
             return part.hasDefaults() && event().isPause() && cell.client().closesAfterTimeout();
         }
 
-        boolean sendsFreelyThroughAProxyInAPause() {
+        boolean sendsWithoutKeysThroughAProxyInAPause() {
             return event() == Event.PAUSE && cell.client() == Client.GRPC && workload() == Workload.FREE;
         }
 

@@ -54,7 +54,7 @@ class SilentMasterIT {
                     .contains("\"closedTopics\":1,\"closedTopicNames\":[\"orders\"]");
             assertThat(cluster.page(1, "/api/brokers")).contains("\"closedTopicNames\":[\"orders\"]");
             assertThat(cluster.page(1, "/api/problems?states=true"))
-                    .contains("the fence closes it for 1 of its 2 topics");
+                    .contains("the fence closes it for 1 of its 2 topics: orders");
             assertThat(operator.run("explain", "orders"))
                     .contains("is named as unordered", "without its write permission")
                     .doesNotContain("--add", "Sends still go");

@@ -78,7 +78,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Mixin
     private BrokerSecurityOptions security;
 
-    private Set<BrokerName> fenced = Set.of();
+    private List<BrokerName> fencedOthers = List.of();
 
     DrainCommand() {}
 
@@ -116,7 +116,10 @@ public final class DrainCommand implements Callable<Integer> {
     }
 
     private Placement readRoutes(NameServers servers, Nodes nodes) {
-        fenced = servers.withFencedMaster();
+        fencedOthers = servers.fencedMasters().stream()
+                .filter(other -> !other.equals(broker))
+                .sorted()
+                .toList();
         return Placement.read(servers, nodes.progress(ns));
     }
 
@@ -143,18 +146,14 @@ public final class DrainCommand implements Callable<Integer> {
     }
 
     private List<String> lastWritable(Placement placement) {
-        return placement.writableOnlyAt(broker, true, fenced).stream()
+        return placement.writableOnlyAt(broker, true, fencedOthers).stream()
                 .map(TopicName::value)
                 .toList();
     }
 
     private void noteSpecialCases(Placement placement) {
-        fenced.stream()
-                .filter(other -> !other.equals(broker))
-                .map(BrokerName::value)
-                .sorted()
-                .forEach(other -> ns.note(other + " does not count as writable, because its master is fenced"));
-        List<TopicName> topics = new ArrayList<>(placement.writableOnlyAt(broker, true, fenced));
+        fencedOthers.forEach(other -> ns.note(other + " does not count as writable, because its master is fenced"));
+        List<TopicName> topics = new ArrayList<>(placement.writableOnlyAt(broker, true, fencedOthers));
         if (topics.contains(SystemTopics.AUTO_CREATION)) {
             ns.note(SystemTopics.AUTO_CREATION + " serves the sends to new topics, and cannot be copied; if they are"
                     + " needed, start another broker with autoCreateTopicEnable");
@@ -163,7 +162,7 @@ public final class DrainCommand implements Callable<Integer> {
             ns.note(SystemTopics.TRACES + " takes the traces of messages, and cannot be copied; if they are needed,"
                     + " start another broker with traceTopicEnable");
         }
-        topics.removeAll(Set.copyOf(placement.writableOnlyAt(broker, false, fenced)));
+        topics.removeAll(Set.copyOf(placement.writableOnlyAt(broker, false, fencedOthers)));
         if (!topics.isEmpty()) {
             ns.note("the sends to " + Phrases.some(topics) + " fail only if producers stay in the zone of " + broker
                     + " (rocketmq.zone.mode); those need another broker in that zone");

@@ -37,7 +37,8 @@ final class Findings {
         this.topic = facts.topic;
     }
 
-    String summary(int brokers, long writable, long readable) {
+    /** @param failing the fenced masters that still get sends, although they do not count as writable */
+    String summary(int brokers, long writable, long readable, List<String> failing) {
         String subject = "Topic " + topic + " has ";
         String where = facts.zone == null ? "" : " in zone " + facts.zone;
         if (brokers == 0) {
@@ -49,7 +50,10 @@ final class Findings {
             return route + ", which producers and consumers can use.";
         }
         return route + ". Producers can send to " + allNoneOrCount(writable, brokers) + ", and consumers can read from "
-                + allNoneOrCount(readable, brokers) + ".";
+                + allNoneOrCount(readable, brokers) + "."
+                + (failing.isEmpty()
+                        ? ""
+                        : " Sends still go to the fenced master of " + String.join(", ", failing) + ", and fail.");
     }
 
     private static String allNoneOrCount(long some, int all) {

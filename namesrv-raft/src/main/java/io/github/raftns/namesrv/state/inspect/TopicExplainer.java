@@ -105,6 +105,10 @@ public final class TopicExplainer {
         }
         long writable = route.stream().filter(this::isWritable).count();
         long readable = route.stream().filter(this::isReadable).count();
+        List<String> failing = route.stream()
+                .filter(entry -> entry.getMasterFenced() && getsSends(entry))
+                .map(RouteEntry::getBroker)
+                .toList();
         return explanation
                 .setTopic(topic.value())
                 .setZone(facts.zone == null ? "" : facts.zone)
@@ -114,20 +118,9 @@ public final class TopicExplainer {
                 .setReadable(readable > 0)
                 .setOrderMark(view.orderMark(topic).map(OrderMark::name).orElse(""))
                 .setUnordered(facts.isUnordered())
-                .setSummary(words.summary(route.size(), writable, readable) + failingSends(route))
+                .setSummary(words.summary(route.size(), writable, readable, failing))
                 .addAllRoute(route)
                 .addAllFindings(findings);
-    }
-
-    /** A fenced master does not count as writable, which alone would read as if producers left it out. */
-    private String failingSends(List<RouteEntry> route) {
-        List<String> hung = route.stream()
-                .filter(entry -> entry.getMasterFenced() && getsSends(entry))
-                .map(RouteEntry::getBroker)
-                .toList();
-        return hung.isEmpty()
-                ? ""
-                : " Sends still go to the fenced master of " + String.join(", ", hung) + ", and fail.";
     }
 
     private List<RouteEntry> entries(TopicRoute route) {
@@ -157,11 +150,11 @@ public final class TopicExplainer {
         return entries;
     }
 
-    /** A stock producer skips a broker name without a master. */
     private boolean isWritable(RouteEntry entry) {
         return getsSends(entry) && !entry.getMasterFenced();
     }
 
+    /** A stock producer skips a broker name without a master. */
     private boolean getsSends(RouteEntry entry) {
         return !entry.getMasterAddress().isEmpty()
                 && order.map(configuration -> configuration.names(entry.getBroker()))
