@@ -373,6 +373,25 @@ class FenceTest {
         assertThat(world.isRegistered("a")).isTrue();
     }
 
+    @Test
+    void aNewLeaderCountsTheLeaseFromTheLatestFence() {
+        world.heartbeat("a", world.proven("a"));
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(50_000);
+        world.behaves("a", ProbeResult.ANSWERED);
+        world.pass(10_000);
+        assertThat(world.isFenced("a")).isFalse();
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(20_000);
+
+        world.leadsNextTerm();
+        world.pass(100_000);
+        assertThat(world.isRegistered("a")).isTrue();
+        world.pass(15_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
     private void hangsUntilAnElection(long millis) {
         world.heartbeat("a", world.proven("a"));
         world.behaves("a", ProbeResult.SILENT);
