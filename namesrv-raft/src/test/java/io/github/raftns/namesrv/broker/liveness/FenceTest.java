@@ -359,6 +359,24 @@ class FenceTest {
     }
 
     @Test
+    void aFencedBrokerThatAMemberHasHeardKeepsItsRegistrationUnderANewLeader() {
+        hangsUntilAnElection(300_000);
+        world.membersReply(1, false, 20_000);
+
+        world.passAnswering(80_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+    }
+
+    @Test
+    void theTimeToReconnectDoesNotLengthenAShortLease() {
+        Lease lease = new Lease(0, Duration.ofSeconds(30).toNanos(), false);
+
+        assertThat(lease.backdated(Duration.ofSeconds(-5).toNanos(), Duration.ofSeconds(70)))
+                .isEqualTo(lease);
+    }
+
+    @Test
     void aFenceThatWasLiftedShortensNoLaterLease() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
