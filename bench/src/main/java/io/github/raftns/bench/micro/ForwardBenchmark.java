@@ -20,7 +20,6 @@ import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerTls;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -161,7 +160,7 @@ public class ForwardBenchmark {
                     this);
             replication = new RaftReplication(
                     config,
-                    new FeatureGate(config::supportedLevel),
+                    () -> Membership.NONE.withFeatureLevel(config.supportedLevel()),
                     RocksStore.opener(RocksSettings.defaults()),
                     watch,
                     time,

@@ -153,19 +153,9 @@ final class SickBrokerE2E {
     @ParameterizedTest
     @ValueSource(strings = {"4.7.1", "5.5.1"})
     void consumersReadTheHealthyBrokerWithoutDelayThroughAFence(String client) throws Exception {
-        assertReadsWithoutDelayThroughAFence(servers, client);
-    }
-
-    /** That release removes the hung broker from the route, so the consumers rebalance. */
-    @Test
-    void consumersReadTheHealthyBrokerWithoutDelayUnderANodeOfRelease040() throws Exception {
-        assertReadsWithoutDelayThroughAFence(TwoBrokers.start(lab, FormerRelease.V0_4_0), "4.7.1");
-    }
-
-    private void assertReadsWithoutDelayThroughAFence(TwoBrokers used, String client) throws Exception {
-        List<String> topics = List.of(used.newTopic(used.a(), used.b()), used.newTopic(used.a(), used.b()));
-        used.cluster().nameUnorderedTopics(topics.toArray(String[]::new));
-        ApplicationSpec spec = ApplicationSpec.of(client, used.cluster().nameServers())
+ List<String> topics = List.of(servers.newTopic(servers.a(), servers.b()), servers.newTopic(servers.a(), servers.b()));
+        servers.cluster().nameUnorderedTopics(topics.toArray(String[]::new));
+        ApplicationSpec spec = ApplicationSpec.of(client, servers.cluster().nameServers())
                 .withAgent()
                 .pollingEvery(Duration.ofSeconds(1)); // only that poll brings a route without the broker
         for (String topic : topics) {
@@ -175,8 +165,8 @@ final class SickBrokerE2E {
         topics.forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
         awaitAllConsumed(application, application);
 
-        long paused = pause(used.b());
-        used.awaitWritable(topics.get(0), used.b(), false);
+        long paused = pause(servers.b());
+        servers.awaitWritable(topics.get(0), servers.b(), false);
         long afterHeartbeats = System.currentTimeMillis() + 8_000;
         awaitState(
                 application,

@@ -34,15 +34,7 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, BrokerPair pair) {
     /** @param specs describes a broker, given its name and the NameServers */
     static TwoBrokers start(Lab lab, int nodes, BiFunction<String, String, BrokerSpec> specs)
             throws InterruptedException {
-        return start(lab, startCluster(lab, nodes), specs);
-    }
-
-    static TwoBrokers start(Lab lab, FormerRelease node) throws InterruptedException {
-        return start(lab, ready(lab, NameServerSpec.raftns().from(node.nodeClassPath())), TwoBrokers::master);
-    }
-
-    private static TwoBrokers start(Lab lab, RaftnsCluster cluster, BiFunction<String, String, BrokerSpec> specs)
-            throws InterruptedException {
+        RaftnsCluster cluster = startCluster(lab, nodes);
         BrokerPair pair = BrokerPair.start(name -> StockBroker.start(lab, specs.apply(name, cluster.nameServers())));
         return new TwoBrokers(lab, cluster, pair.awaitRegistered(cluster.addresses()));
     }

@@ -1,4 +1,8 @@
 package io.github.raftns.e2e.compat;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.Stream;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.testing.ZippedDirectory;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,73 +36,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Upgrades a cluster of the last release that wrote format 1, kills it in the middle of the migration, and goes back to
- * that release. The first run builds the release from the repository's history.
- */
+/** Upgrades the recorded cluster of format 1, and kills it in the middle of the migration. */
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class FormatOneUpgradeE2E {
-    private static final String TOPIC_PREFIX = "upgraded";
-    private static final int TOPICS = 1_000;
-    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
+    private static final String CLUSTER_ID = "f1000000-0000-4000-8000-000000000003";
     private static final Duration DISK_POLL = Duration.ofMillis(1);
 
     @Test
-    void aMigrationThatIsKilledLosesNothingAndKeepsTheWayBack() throws Exception {
-        String formerNode = FormerRelease.V0_1_0.nodeClassPath();
+    void aMigrationThatIsKilledLosesNothingAndKeepsTheFormerFiles(@TempDir Path recorded) throws Exception {
         try (Lab lab = Lab.open("format-1-upgrade")) {
-            RaftnsCluster cluster = RaftnsCluster.startRelease(
-                    lab, 3, new ReadyzLeaderLookup(), Map.of("raft.snapshotInterval", "10s"), formerNode);
-            cluster.awaitReady(PATIENCE);
-            FormerClient formerClient = new FormerClient(lab, FormerRelease.V0_1_0, cluster);
-            String route = fillAndKill(cluster, formerClient);
-            Set<String> beforeUpgrade = formerClient.acknowledged();
+            RaftnsCluster cluster = RecordedCluster.prepare(lab, "format-1", CLUSTER_ID, TestJvm.classPath());
 
-            cluster.nodes().forEach(node -> node.process().useClassPath(TestJvm.classPath()));
             killDuringMigration(cluster);
             cluster.restartAll();
-            Lifecycle.awaitVoters(cluster);
 
-            assertThat(Lifecycle.keys(cluster)).containsAll(beforeUpgrade);
-            assertEveryNodeHas(route, cluster);
-            // For 40 s that client takes another history for another cluster.
-            formerClient.awaitMoreWrites();
-            formerClient.kill();
-            assertThat(Lifecycle.keys(cluster)).containsAll(formerClient.acknowledged());
+            assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(Membership.LOWEST_FEATURE_LEVEL);
+            RecordedCluster.assertServed(cluster);
             try (NameServerClient client = NameServerClient.connect(cluster.nameServers())) {
                 Lifecycle.put(client, "after-upgrade");
             }
             Lifecycle.verifyDeep(lab, cluster);
-
-            cluster.killAll();
             for (RaftnsNode node : cluster.nodes()) {
-                node.configure(Map.of("raft.dataDir", formerDirectory(node).toString()));
-                node.process().useClassPath(formerNode);
+                String name = "cluster-node-" + node.id();
+                assertHasTheFilesOf(
+                        ZippedDirectory.unpack("format-1/" + name, recorded.resolve(name)), formerDirectory(node));
             }
-            cluster.restartAll();
-            cluster.awaitReady(PATIENCE);
-
-            assertThat(Lifecycle.keys(cluster)).containsAll(beforeUpgrade).doesNotContain("after-upgrade");
-            assertEveryNodeHas(route, cluster);
         }
     }
 
-    /** Leaves a snapshot on every node, and a log tail that the first node lacks. Returns the route of one topic. */
-    private String fillAndKill(RaftnsCluster cluster, FormerClient formerClient)
-            throws IOException, InterruptedException {
-        RaftnsNode last = cluster.nodes().get(2);
-        LiveBrokers broker = LiveBrokers.register(last.address(), List.of(BrokerTable.of(0, TOPIC_PREFIX, TOPICS)));
-        try (broker) {
-            formerClient.awaitMoreWrites();
-            cluster.awaitSnapshots(PATIENCE);
-            String route = route(last);
-            cluster.nodes().get(0).process().kill();
-            formerClient.awaitMoreWrites();
-            cluster.killAll();
-            return route;
+    private static void assertHasTheFilesOf(Path recorded, Path kept) throws IOException {
+        try (Stream<Path> files = Files.walk(recorded)) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && !file.endsWith("LOCK")))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(kept.resolve(recorded.relativize(file)))
+                            .hasSameBinaryContentAs(file));
         }
     }
+
 
     /** Starts the new release three times, and kills all nodes as soon as their directories show another step. */
     private static void killDuringMigration(RaftnsCluster cluster) throws InterruptedException {
@@ -143,16 +118,5 @@ final class FormatOneUpgradeE2E {
         return found.get(0);
     }
 
-    private static void assertEveryNodeHas(String route, RaftnsCluster cluster) throws IOException {
-        for (RaftnsNode node : cluster.nodes()) {
-            assertThat(route(node)).as("the route at node %s", node.id()).isEqualTo(route);
-        }
-    }
 
-    private static String route(RaftnsNode node) throws IOException {
-        RawResponse response =
-                RawClient.route(node.address(), BrokerTable.topic(TOPIC_PREFIX, TOPICS - 1), ASK_TIMEOUT);
-        assertThat(response.code()).as("%s", response).isZero();
-        return response.body();
-    }
 }

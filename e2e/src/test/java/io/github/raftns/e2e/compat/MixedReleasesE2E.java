@@ -38,14 +38,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of a former release to the present code, after naming all topics as unordered. While both
+ * Rolls a cluster of the former release to the present code, after naming all topics as unordered. While both
  * releases run, their nodes must give the same routes at the same index, or the consumers of one group would divide
- * different lists of queues. The first run builds the former releases from the repository's history.
+ * different lists of queues. The first run builds the former release from the repository's history.
  */
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class MixedReleasesE2E {
-    private static final FormerRelease WITHOUT_NEW_MARKS = FormerRelease.V0_5_0;
     private static final String UNMARKED = "Unmarked";
     private static final Map<String, String> ATTRIBUTES = Map.of(
             UNMARKED,
@@ -68,8 +67,8 @@ final class MixedReleasesE2E {
     private StockBroker plain;
 
     @Test
-    void theLatestReleaseGivesTheSameRoutesUnderALeaderOfEither() throws Exception {
-        startFormerRelease(FormerRelease.latest());
+    void theFormerReleaseGivesTheSameRoutesUnderALeaderOfEither() throws Exception {
+        startFormerRelease();
         List<RaftnsNode> nodes = cluster.nodes();
 
         upgrade(nodes.get(0));
@@ -86,39 +85,12 @@ final class MixedReleasesE2E {
         assertThat(nodes).flatMap(Lifecycle::setAside).isEmpty();
     }
 
-    @Test
-    void bothReleasesGiveTheSameRoutesAndNewMarksWaitForTheFinalize() throws Exception {
-        startFormerRelease(WITHOUT_NEW_MARKS);
-        List<RaftnsNode> nodes = cluster.nodes();
 
-        upgrade(nodes.get(0));
-        fenceDrainAndFailOverUnder(nodes.get(0), UNMARKED, "LITE", "COMPACTION");
-        upgrade(nodes.get(1));
-        fenceDrainAndFailOverUnder(nodes.get(2), UNMARKED, "LITE", "COMPACTION");
-        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output())
-                .contains("the feature level stays at " + WITHOUT_NEW_MARKS.featureLevel());
-        upgrade(nodes.get(2));
-        assertFenceClosesOnly(UNMARKED, "LITE", "COMPACTION");
-
-        Lifecycle.ns(lab, cluster, "upgrade", "finalize");
-
-        for (String mark : List.of("FIFO", "LITE", "COMPACTION")) {
-            await("the mark " + mark)
-                    .atMost(Routes.TIMEOUT)
-                    .untilAsserted(() -> assertThat(Lifecycle.ns(lab, cluster, "route", mark))
-                            .contains("is ordered (" + mark + ")"));
-        }
-        assertThat(Lifecycle.ns(lab, cluster, "explain", "LITE")).contains("is ordered (LITE)");
-        assertFenceClosesOnly(UNMARKED);
-        Lifecycle.verifyDeep(lab, cluster);
-        assertThat(nodes).flatMap(Lifecycle::setAside).isEmpty();
-    }
-
-    private void startFormerRelease(FormerRelease release) throws InterruptedException {
+    private void startFormerRelease() throws InterruptedException {
         servers = NameServerSpec.raftns()
                 .count(3)
                 .withControllers(true)
-                .from(release.nodeClassPath())
+                .from(FormerRelease.latest().nodeClassPath())
                 .start(lab);
         cluster = servers.cluster().orElseThrow();
         Lifecycle.awaitVoters(cluster);

@@ -44,19 +44,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of release 0.2.0 to the present code, back, and forward again, and finalizes, under a stock broker
- * and producer and the native client of 0.2.0.
+ * Rolls a cluster of the former release to the present code, back, and forward again, under a stock broker
+ * and producer and the native client of that release.
  *
- * <p>In every mix of the two releases, each of them leads once. The first run builds 0.2.0 from the
+ * <p>In every mix of the two releases, each of them leads once. The first run builds that release from the
  * repository's history.
  */
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class RollingUpgradeE2E {
-    private static final FormerRelease FORMER = FormerRelease.V0_2_0;
+    private static final FormerRelease FORMER = FormerRelease.latest();
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
     private static final int LARGE_TABLE = 5_000;
-    private static final int DELETE_TOPIC_IN_BROKER = 215;
 
     private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
     private final long begunNanos = System.nanoTime();
@@ -98,7 +97,7 @@ final class RollingUpgradeE2E {
         rollTo(TestJvm.classPath());
         assertThat(releases()).doesNotContain(FORMER.version());
 
-        finalizeAndDropATopic();
+        
         writer.kill();
         assertThat(producer.failedSends()).isEmpty();
         assertThat(writer.failures()).isEmpty();
@@ -118,28 +117,6 @@ final class RollingUpgradeE2E {
                 .contains("feature level: " + Membership.NEWEST_FEATURE_LEVEL, "finalizing is not due");
     }
 
-    /** A master that registers after the finalize loses a topic that its tables omit. */
-    private void finalizeAndDropATopic() throws IOException, InterruptedException {
-        assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status")).contains("finalizing is due");
-        Lifecycle.ns(lab, cluster, "upgrade", "finalize");
-        StockBroker fresh = StockBroker.startWithTopics(
-                lab,
-                BrokerSpec.master(STOCK, "fresh", cluster.nameServers())
-                        .with("registerNameServerPeriod", "10000")
-                        .with("timerWheelEnable", "true") // without it, 5.5.0 fails to delete a topic
-                        .with("forceRegister", "false")
-                        .with("brokerTopicEnable", "false"),
-                List.of("Dropped", "Kept"));
-        fresh.awaitReady();
-        Routes.awaitWritable(cluster, "Dropped", fresh);
-        assertThat(RawClient.ask(fresh.address(), DELETE_TOPIC_IN_BROKER, Map.of("topic", "Dropped"), PATIENCE)
-                        .code())
-                .isZero();
-        Routes.awaitOnAllNodes(cluster, "Dropped", "gone", String::isEmpty);
-        Routes.awaitWritable(cluster, "Kept", fresh);
-        awaitTraffic();
-        Lifecycle.verifyDeep(lab, cluster);
-    }
 
     private void rollTo(String classPath) throws IOException, InterruptedException {
         RaftnsNode last = cluster.nodes().get(2);

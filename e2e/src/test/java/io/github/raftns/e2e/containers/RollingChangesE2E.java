@@ -32,8 +32,8 @@ final class RollingChangesE2E {
     /** The certificate of the Raft port names no Service. */
     @Test
     void anInstallationOfTheFormerChartKeepsItsQuorumThroughAnUpgradeAndItsRollback() throws Exception {
-        Path former = FormerRelease.V0_4_0.treeWithArchive();
-        String image = Images.REGISTRY + "/raftns:" + FormerRelease.V0_4_0.version();
+        Path former = FormerRelease.latest().treeWithArchive();
+        String image = Images.REGISTRY + "/raftns:" + FormerRelease.latest().version();
         shell.run("docker build --quiet --build-arg BASE=eclipse-temurin:25-jre-noble --tag $1 \"$2\"", image, former);
         Images.loadIntoCluster(shell, image);
         SecretFiles.write(shell, "enforce");
@@ -44,12 +44,12 @@ final class RollingChangesE2E {
 
         runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
 
-        assertThat(nodes.ns("member list")).contains("raftns-0.mq.svc").doesNotContain("headless");
+        assertThat(nodes.ns("upgrade status")).doesNotContain(FormerRelease.latest().version());
         nodes.write();
 
         runWithQuorum("helm rollback raftns -n mq --wait");
 
-        assertThat(nodes.ns("member list")).doesNotContain("raftns-0.mq.svc");
+        assertThat(nodes.ns("upgrade status")).contains(FormerRelease.latest().version());
         nodes.assertHealthy(3);
     }
 

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of release 0.3.0 to the present code under a real pair of brokers in controller mode and a producer.
+ * Rolls a cluster of the former release to the present code under a real pair of brokers in controller mode and a producer.
  * The master is killed after each node, so that each release elects one while the other release runs beside it. The
- * first run builds 0.3.0 from the repository's history.
+ * first run builds that release from the repository's history.
  */
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class FailoverUpgradeE2E {
-    private static final FormerRelease FORMER = FormerRelease.V0_3_0;
+    private static final FormerRelease FORMER = FormerRelease.latest();
 
     @Test
     void mastersAreReplacedDuringAndAfterTheUpgradeAndNoAcknowledgedMessageIsLost() throws Exception {

@@ -151,7 +151,7 @@ final class OuterFaultsE2E {
 
     @Test
     void mappingsThatWereStoredUnderTheFormerReleaseServeFromTheFirstUpgradedNodeOn() throws Exception {
-        startNodes(3, Map.of("raft.snapshotInterval", "3s"), FormerRelease.V0_4_0.nodeClassPath());
+        startNodes(3, Map.of("raft.snapshotInterval", "3s"), FormerRelease.latest().nodeClassPath());
         StockBroker b = startTwoBrokersAndPublishTheFirst();
         HostPort outerOfB = outside.publish(b);
         cluster.awaitSnapshots(AgentScenario.TIMEOUT);

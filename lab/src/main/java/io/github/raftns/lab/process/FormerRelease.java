@@ -10,42 +10,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds a former release from the repository's history, once, and keeps it in the {@link BuildCache}. */
+/** Builds the former release from the repository's history, once, and keeps it in the {@link BuildCache}. */
 public enum FormerRelease {
-    /** The last release that wrote data directories of format 1. */
-    V0_1_0("0.1.0-SNAPSHOT", 1, "3d828f69686d548b3731ebca03b3e1d7d2ed5353"),
-    V0_2_0("0.2.0", 1, "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7"),
-    V0_3_0("0.3.0", 2, "0a4c84c78d84b7a35f60453ab254ee72245ee3f6"),
-    V0_4_0("0.4.0", 3, "1fe3d5ec5b2f219d12705347572db77a14431dea"),
-    V0_5_0("0.5.0", 4, "8819a88ca283c14164a13034a80201020ed7cfe7"),
-    V0_6_0("0.6.0", 5, "c0da46fdb8fe55cd72bcd9a754e9e54321f291d3"),
-    V0_7_0("0.7.0", 5, "93d5f134c37438e51ac921c54915decacd51e082");
+    V0_7_0("0.7.0", "93d5f134c37438e51ac921c54915decacd51e082");
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     private final String version;
-    private final int featureLevel;
+    
     private final String commit;
 
-    FormerRelease(String version, int featureLevel, String commit) {
+    FormerRelease(String version,  String commit) {
         this.version = version;
-        this.featureLevel = featureLevel;
+        
         this.commit = commit;
     }
 
-    /** Returns the release before the present code. A test names another only if it needs what that one lacks. */
+    /** Returns the release before the present code.  */
     public static FormerRelease latest() {
-        return values()[values().length - 1];
+        return V0_7_0;
     }
 
     public String version() {
         return version;
     }
 
-    /** Returns the highest feature level that its nodes support. */
-    public int featureLevel() {
-        return featureLevel;
-    }
 
     /** Returns the class path of its node. */
     public String nodeClassPath() throws InterruptedException {
@@ -57,7 +46,7 @@ public enum FormerRelease {
         return classPath("client", "raftns-client");
     }
 
-    /** Returns the jar of its agent, which releases have from 0.3.0 on. */
+    /** Returns the jar of its agent. */
     public Path agentJar() throws InterruptedException {
         return target("agent").resolve("raftns-agent-" + version + ".jar");
     }
@@ -111,7 +100,7 @@ public enum FormerRelease {
         Path pom = tree.resolve("pom.xml");
         Files.writeString(
                 pom, Files.readString(pom).replace("-Xplugin:ErrorProne", "-Xplugin:ErrorProne -XepDisableAllChecks"));
-        packageModules(tree, "client,namesrv-raft" + (Files.isDirectory(tree.resolve("agent")) ? ",agent" : ""));
+        packageModules(tree, "client,namesrv-raft,agent");
     }
 
     private void packageModules(Path tree, String modules) throws InterruptedException {

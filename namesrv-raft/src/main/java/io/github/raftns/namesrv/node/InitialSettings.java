@@ -86,11 +86,8 @@ final class InitialSettings {
         }
         ClusterSettings settings = ports.views().view().configuration().settings();
         pending.entrySet().removeIf(entry -> isSettled(entry, settings));
-        int level = ports.views().view().featureLevel();
-        SortedMap<ClusterSetting, Boolean> storable = new TreeMap<>(pending);
-        storable.keySet().removeIf(setting -> setting.level() > level);
-        if (leads && !storable.isEmpty() && !proposing) {
-            propose(new ChangeSettings(storable, true));
+        if (leads && !pending.isEmpty() && !proposing) {
+            propose(new ChangeSettings(new TreeMap<>(pending), true));
         }
     }
 
@@ -98,7 +95,7 @@ final class InitialSettings {
         ClusterSetting setting = entry.getKey();
         Boolean set = settings.explicit().get(setting);
         if (set == null && setting.initialValue() != setting.defaultValue()) {
-            // The cluster is older than this setting. A copied file must not change it while the upgrade is finalized.
+            // The cluster is older than this setting. A copied file must not change it.
             set = setting.defaultValue();
         }
         if (set != null && !set.equals(entry.getValue())) {

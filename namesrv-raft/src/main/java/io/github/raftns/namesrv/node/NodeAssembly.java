@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
@@ -29,7 +28,6 @@ import io.github.raftns.namesrv.server.addresses.StatusProbe;
 import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -193,7 +191,7 @@ final class NodeAssembly {
 
         replication = new RaftReplication(
                 ConfiguredLimits.replication(config, disk, context.options().supportedLevel()),
-                new FeatureGate(() -> views.view().featureLevel()),
+                () -> views.view().configuration().membership(),
                 context.options().stores(),
                 leadership,
                 time,
@@ -378,9 +376,6 @@ final class NodeAssembly {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         troubles.addAll(core.proposals().troubles());
-        if (config.failover().isOn() && !core.failover().isLevelReached()) {
-            troubles.add(FailoverService.NEEDS_FINALIZE);
-        }
         security.expiredRaftCertificate().ifPresent(troubles::add);
         if (core.hasProvisionalRoutes()) {
             troubles.add(ProvisionalRoutes.TROUBLE);

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>The node is an active member, and has applied everything up to the leader's read index.
  *   <li>No leader has answered for {@code raft.maxStaleness}, and the last leader contact recorded on disk is younger
- *       than {@code raft.serveStaleFor}. The node then serves the state it has; see {@link StaleStart}.
+ *       than {@code raft.serveStaleFor}. The node then serves the state it has, unless its feature level is too
+ *       low; see {@link StaleStart}.
  * </ul>
  *
  * <p>Thread-safe. The check for a stale start runs on the timer thread.
@@ -101,7 +102,8 @@ final class StartupGate {
     }
 
     private void checkStaleStart(StaleStart staleStart) {
-        if (port.opened().isDone()) {
+        if (port.opened().isDone()
+                || parts.views.view().configuration().membership().isBelowLowestLevel()) {
             return;
         }
         boolean leaderKnown = parts.leadership.current().leader().isPresent()

@@ -4,10 +4,11 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -20,7 +21,6 @@ import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -40,7 +40,7 @@ final class LogProposer implements Proposer {
     private static final int CHUNKS_IN_WINDOW = 16 * TopicChunk.BUCKETS;
 
     private final LiveNode node;
-    private final FeatureGate gate;
+    private final Supplier<Membership> membership;
     private final int entryBytesMax;
     private final int chunkBytesMin;
     private final ProposalWindow window;
@@ -52,12 +52,12 @@ final class LogProposer implements Proposer {
     LogProposer(
             LiveNode node,
             ReplicationConfig config,
-            FeatureGate gate,
+            Supplier<Membership> membership,
             Timers timers,
             Executor completion,
             Supplier<String> leader) {
         this.node = node;
-        this.gate = gate;
+        this.membership = membership;
         this.entryBytesMax = config.limits().entryBytesMax();
         this.chunkBytesMin = config.limits().unappliedBytesMax() / CHUNKS_IN_WINDOW;
         this.window = new ProposalWindow(
@@ -95,9 +95,9 @@ final class LogProposer implements Proposer {
         if (!node.isLeader()) {
             return CompletableFuture.completedFuture(new Outcome.NotLeader(leader.get()));
         }
-        Optional<String> tooNew = gate.whyRefused(command);
-        if (tooNew.isPresent()) {
-            return CompletableFuture.completedFuture(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, tooNew.get()));
+        if (membership.get().isBelowLowestLevel() && !(command instanceof ChangeMembership)) {
+            // This leader is about to raise the level, and the caller repeats the write as after an election.
+            return CompletableFuture.completedFuture(new Outcome.NotLeader(""));
         }
         int counted = Math.max(entry.length, chunksOf(command) * chunkBytesMin);
         Proposal proposal = new Proposal(completion, () -> window.leave(counted), leader);

@@ -38,8 +38,8 @@ import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import io.github.raftns.namesrv.replication.peer.PeerSender;
 import io.github.raftns.namesrv.replication.peer.StandbyConnections;
 import io.github.raftns.namesrv.replication.peer.ThreadPools;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.machine.StateFault;
@@ -85,7 +85,7 @@ public final class RaftReplication implements AutoCloseable {
     private static final Duration CATCH_UP_POLL = Duration.ofMillis(20);
 
     private final ReplicationConfig config;
-    private final FeatureGate gate;
+
     private final StoreOpener stores;
     private final PeerNetwork network;
     private final LeadershipWatch watch;
@@ -124,14 +124,14 @@ public final class RaftReplication implements AutoCloseable {
 
     public RaftReplication(
             ReplicationConfig config,
-            FeatureGate gate,
+            Supplier<Membership> membership,
             StoreOpener stores,
             LeadershipWatch watch,
             MonotonicClock clock,
             Timers timers,
             PeerNetwork network) {
         this.config = config;
-        this.gate = gate;
+
         this.stores = new WatchedStores(stores, work.stateWrites());
         this.network = network;
         this.watch = watch;
@@ -144,7 +144,7 @@ public final class RaftReplication implements AutoCloseable {
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
         this.commits = new CommitNotifier(indexes::applied, commitWorker);
-        this.proposer = new LogProposer(live, config, gate, timers, completion, this::leaderHint);
+        this.proposer = new LogProposer(live, config, membership, timers, completion, this::leaderHint);
         this.timedProposer = new TimedProposer(proposer, commitDurations, clock);
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
         this.contact = new LeaderContact(
@@ -156,7 +156,7 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(sender::close);
         toClose.push(this::stopCompletion);
         List.of(commitWorker, snapshotWorker, stallWorker).forEach(worker -> toClose.push(worker::shutdown));
-        this.forwarder = new PeerForwarder(sender, config, gate, completion, contact);
+        this.forwarder = new PeerForwarder(sender, config, completion, contact);
         this.group = new RaftGroup(node, live, raftMetrics, timers, completion);
         this.leadership = new LeadershipEvents(watch, addresses, config.self());
     }
@@ -282,7 +282,7 @@ public final class RaftReplication implements AutoCloseable {
                 && group.configuration().voters().size() == 1) {
             JRaftFields.forgetCommitIndex(node);
         }
-        network.attach(config.historyId(), gate, leaderApi, queryHandler, failover);
+        network.attach(config.historyId(), leaderApi, queryHandler, failover);
         live.open();
         toClose.push(live::close);
         watchForStalls();

@@ -179,33 +179,6 @@ class FailoverIT {
         cluster.awaitReady(1);
     }
 
-    @Test
-    void atFeatureLevelOneNoControllerIsNamedAndItsSettingsWaitForTheFinalize() throws IOException {
-        try (Cluster cluster = prepare(1, Map.of("enableElectUncleanMaster", "true"))) {
-            Operator operator = new Operator(cluster);
-            cluster.start(1, 1);
-            cluster.awaitReady(1);
-            cluster.stop(1);
-            cluster.start(1);
-            cluster.awaitReady(1);
-            try (StockConnection controller = connect(1)) {
-                assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
-                                .extFields())
-                        .doesNotContainKey("controllerLeaderAddress");
-                assertThat(operator.fail("status")).contains("broker failover needs feature level 2");
-                assertThat(cluster.shows(1, "enableElectUncleanMaster=false")).isTrue();
-
-                operator.run("upgrade", "finalize");
-
-                Cluster.await(Cluster.PATIENCE)
-                        .untilAsserted(() -> assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
-                                        .extFields())
-                                .containsEntry("controllerLeaderAddress", "127.0.0.1:" + ports.get(0)));
-                Cluster.await(Cluster.PATIENCE).until(() -> cluster.shows(1, "enableElectUncleanMaster=true"));
-            }
-        }
-    }
-
     @ParameterizedTest
     @CsvSource({"reader, 1005", "broker, 904 1001 1002 1003 1004 1005 1012 1013", "operator, 1005 1006 1010 1011"})
     void thePolicyGivesEachRoleItsRequests(String role, String allowed) throws Exception {

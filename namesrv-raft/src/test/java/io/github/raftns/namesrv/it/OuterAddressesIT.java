@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.request.access.Role;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
@@ -42,18 +41,15 @@ class OuterAddressesIT {
     private Broker brokerA;
 
     private void start(int nodes) throws IOException {
-        start(
-                nodes,
-                Membership.NEWEST_FEATURE_LEVEL,
-                Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
+        start(nodes, Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
     }
 
-    private void start(int nodes, int featureLevel, Map<String, String> settings) throws IOException {
+    private void start(int nodes, Map<String, String> settings) throws IOException {
         cluster = Cluster.prepare(directory, nodes, settings);
         outerPorts = FreePorts.take(nodes);
         for (int node : cluster.numbers()) {
             cluster.configure(node, "raft.outerPort", outerPorts.get(node - 1).toString());
-            cluster.start(node, featureLevel);
+            cluster.start(node);
         }
         cluster.stabilise();
         operator = new Operator(cluster);
@@ -280,23 +276,9 @@ class OuterAddressesIT {
     }
 
     @Test
-    void movingAnAddressAndExcludingTheVipChannelWaitForLevelFive() throws IOException {
-        start(1, Membership.FOURTH_FEATURE_LEVEL, Map.of());
-
-        for (String option : List.of("--replace", "--no-vip-channel")) {
-            assertThat(operator.fail("address", "set", "a", A, "mq.example:1", option))
-                    .contains("needs feature level 5");
-        }
-        operator.run("address", "set", "a", A, "mq.example:1");
-    }
-
-    @Test
     void anAddressWriterChangesOnlyTheMappingsOfItsBrokerNames() throws Exception {
         SecurityFiles files = new SecurityFiles(directory.resolve("security"));
-        start(
-                1,
-                Membership.NEWEST_FEATURE_LEVEL,
-                files.policy("mode=enforce\nanonymous=broker\n" + SecurityFiles.IDENTITIES));
+        start(1, files.policy("mode=enforce\nanonymous=broker\n" + SecurityFiles.IDENTITIES));
         String writer = "--credentials=" + files.credentials(Role.ADDRESS_WRITER);
         operator.run("address", "set", "b", B, "mq.example:9", "--credentials=" + files.credentials(Role.OPERATOR));
 

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.FailoverGroup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
     "0.7.0, f4000000-0000-4000-8000-000000000003, 5"
 })
 class ReleasedDataIT {
-    /** The nodes pose as a release that could choose a higher level than that of the data. */
+    /** The nodes pose as a release that could choose a higher level than the lowest. */
     private static final int SUPPORTED_LEVEL = Membership.NEWEST_FEATURE_LEVEL + 1;
 
     @TempDir
@@ -79,7 +78,7 @@ class ReleasedDataIT {
     }
 
     private void assertStartsWhole(Cluster cluster, ObjIntConsumer<Cluster> assertGroups) throws IOException {
-        boolean hasFailover = featureLevel >= FailoverGroup.FEATURE_LEVEL;
+        boolean hasFailover = featureLevel >= 2;
         if (hasFailover) {
             cluster.numbers().forEach(node -> RecordedGroups.enableFailover(cluster, node));
         }
@@ -88,7 +87,7 @@ class ReleasedDataIT {
         Items items = new Items(cluster, "later");
         items.put(1, "new");
         if (!namesUnorderedTopics) {
-            if (featureLevel >= Membership.THIRD_FEATURE_LEVEL) {
+            if (featureLevel >= 3) {
                 RecordedState.assertSilentMasterIsWritable(cluster, 1);
             }
             operator.run("topics", "unordered", "--add", "*");
@@ -101,16 +100,16 @@ class ReleasedDataIT {
             if (hasFailover) {
                 assertGroups.accept(cluster, node);
             }
-            if (featureLevel >= Membership.THIRD_FEATURE_LEVEL) {
+            if (featureLevel >= 3) {
                 RecordedState.assertSilentMasterIsReadable(cluster, node);
             }
-            if (featureLevel >= Membership.FOURTH_FEATURE_LEVEL) {
+            if (featureLevel >= 4) {
                 RecordedState.assertOnlyFifoTopicIsMarked(cluster, node);
             }
         }
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
-        assertThat(operator.members().getFeatureLevel()).isEqualTo(featureLevel);
-        if (featureLevel >= Membership.FIFTH_FEATURE_LEVEL) {
+        assertThat(operator.members().getFeatureLevel()).isEqualTo(Membership.LOWEST_FEATURE_LEVEL);
+        if (featureLevel >= 5) {
             RecordedState.assertNewMarksAndMovedAddress(operator);
         }
 

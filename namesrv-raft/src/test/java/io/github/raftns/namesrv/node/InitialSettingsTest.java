@@ -3,8 +3,6 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -42,13 +40,13 @@ class InitialSettingsTest {
 
     @Test
     void aFileDoesNotChangeTheQueueOrderOfAnUpgradedCluster() {
-        log.append(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.FOURTH_FEATURE_LEVEL)));
+
         start(Map.of(ClusterSetting.STOCK_QUEUE_ORDER, true));
 
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         time.advance(Duration.ofMinutes(1));
 
-        assertThat(log.entries()).hasSize(1);
+        assertThat(log.entries()).isEmpty();
         assertThat(warnings).singleElement().asString().contains("raft.stockQueueOrder=false, which the whole cluster");
     }
 

@@ -9,16 +9,15 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
-import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -66,7 +65,8 @@ class LogProposerTest {
                 Path.of("data"),
                 ReplicationTiming.DEFAULT,
                 limits);
-        return new LogProposer(live, config, new FeatureGate(() -> level), timers, Runnable::run, () -> "");
+        return new LogProposer(
+                live, config, () -> Membership.NONE.withFeatureLevel(level), timers, Runnable::run, () -> "");
     }
 
     @Test
@@ -181,19 +181,17 @@ class LogProposerTest {
     }
 
     @Test
-    void aCommandAboveTheFeatureLevelStaysOutOfTheLogUntilTheLevelRises() {
-        Command command = SampleCommands.register("first");
-        level = command.requiredLevel() - 1;
+    void belowTheLowestFeatureLevelOnlyAChangeOfTheMembershipEntersTheLog() {
+        Command write = SampleCommands.register("first");
+        level = Membership.LOWEST_FEATURE_LEVEL - 1;
 
-        assertThat(proposer.propose(command, Origin.NONE))
-                .isCompletedWithValue(new Outcome.Refused(
-                        Refusal.FEATURE_LEVEL_TOO_LOW,
-                        "RegisterBroker needs feature level 1, but the cluster runs at level 0;"
-                                + " upgrade all members and run \"ns upgrade finalize\""));
+        assertThat(proposer.propose(write, Origin.NONE)).isCompletedWithValue(new Outcome.NotLeader(""));
         assertThat(log).isEmpty();
+        proposer.propose(new ChangeMembership(Membership.NONE.withFeatureLevel(level + 1)), Origin.NONE);
+        assertThat(log).hasSize(1);
 
         level++;
-        proposer.propose(command, Origin.NONE);
-        assertThat(log).hasSize(1);
+        proposer.propose(write, Origin.NONE);
+        assertThat(log).hasSize(2);
     }
 }

@@ -19,8 +19,8 @@ import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerTls;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
@@ -59,7 +59,13 @@ public final class TestMember implements AutoCloseable, LeaderApi, LivenessQuery
         this.network = new PeerNetwork(
                 config.dataDirectory(), config.timing(), config.limits(), links, PeerTls.disabled(), time);
         this.replication = new RaftReplication(
-                config, new FeatureGate(config::supportedLevel), stores, watch, time, time, network);
+                config,
+                () -> Membership.NONE.withFeatureLevel(config.supportedLevel()),
+                stores,
+                watch,
+                time,
+                time,
+                network);
     }
 
     void start() throws ReplicationNotStarted {

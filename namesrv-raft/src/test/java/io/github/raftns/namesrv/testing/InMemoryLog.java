@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.node.NodeCore;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
@@ -10,6 +11,7 @@ import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
@@ -44,7 +46,7 @@ public final class InMemoryLog implements Proposer {
     private record Proposal(CommandEntry entry, CompletableFuture<Outcome> word) {}
 
     private final MemoryStore store = new MemoryStore();
-    private final StateMachine machine = new StateMachine(store);
+    private final StateMachine machine;
     private final RouteViewHolder views = new RouteViewHolder();
     private final List<Command> entries = new ArrayList<>();
     private final Deque<Proposal> waiting = new ArrayDeque<>();
@@ -55,6 +57,13 @@ public final class InMemoryLog implements Proposer {
     private final List<Follower> followers = new ArrayList<>();
     private BiConsumer<AppliedPoint, List<RouteChange>> publisher = views::publish;
     private boolean paused;
+
+    /** Starts before the first entry, at the feature level of a new cluster. */
+    public InMemoryLog() {
+        new FirstState(store).finish(LogIndex.NONE, AppliedPoint.START.term(), Membership.NONE);
+        machine = new StateMachine(store);
+        views.reset(machine.applied(), consumer -> StateRows.forEach(store, consumer));
+    }
 
     public RouteViewHolder views() {
         return views;

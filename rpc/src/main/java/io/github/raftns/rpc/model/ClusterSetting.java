@@ -10,37 +10,27 @@ import java.util.Set;
  * and in {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (code 319).
  */
 public enum ClusterSetting {
-    ORDER_MESSAGE_ENABLE(1, "orderMessageEnable", false, 1, "Routes include the topic's order configuration."),
+    ORDER_MESSAGE_ENABLE(1, "orderMessageEnable", false, "Routes include the topic's order configuration."),
     RETURN_ORDER_TOPIC_CONFIG_TO_BROKER(
-            2, "returnOrderTopicConfigToBroker", true, 1, "Replies to registrations include all order configuration."),
+            2, "returnOrderTopicConfigToBroker", true, "Replies to registrations include all order configuration."),
     SUPPORT_ACTING_MASTER(
             3,
             "supportActingMaster",
             false,
-            1,
             "A broker group without a master shows its lowest slave under brokerId 0."),
-    ENABLE_ALL_TOPIC_LIST(4, "enableAllTopicList", true, 1, "The list of all topics is served."),
-    ENABLE_TOPIC_LIST(5, "enableTopicList", true, 1, "The lists of a cluster's topics and of unit topics are served."),
+    ENABLE_ALL_TOPIC_LIST(4, "enableAllTopicList", true, "The list of all topics is served."),
+    ENABLE_TOPIC_LIST(5, "enableTopicList", true, "The lists of a cluster's topics and of unit topics are served."),
     NOTIFY_MIN_BROKER_ID_CHANGED(
-            6,
-            "notifyMinBrokerIdChanged",
-            false,
-            1,
-            "Brokers are told when the lowest id of their broker group changes."),
+            6, "notifyMinBrokerIdChanged", false, "Brokers are told when the lowest id of their broker group changes."),
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(
-            7,
-            "deleteTopicWithBrokerRegistration",
-            false,
-            1,
-            "Every topic that a master no longer reports is removed."),
-    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false, 1, "A broker that claims the name of another is refused."),
+            7, "deleteTopicWithBrokerRegistration", false, "Every topic that a master no longer reports is removed."),
+    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false, "A broker that claims the name of another is refused."),
     ELECT_UNCLEAN_MASTER(
             9,
             "enableElectUncleanMaster",
             false,
-            2,
             "A replica outside the SyncStateSet may be elected, which loses messages."),
-    NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true, 2, "Brokers are told of an election at once."),
+    NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true, "Brokers are told of an election at once."),
     /**
      * Without it, routes list their queues by broker name. A new cluster stores it as on. An existing cluster keeps its
      * order, because a running Go producer ignores a change of the order alone and would disagree with producers that
@@ -50,26 +40,24 @@ public enum ClusterSetting {
             11,
             "raft.stockQueueOrder",
             false,
-            4,
             "Routes list queues in stock's order. Stop Go producers before you change it."),
     OUTER_WITHOUT_VIP_CHANNEL(
             12,
             OuterAddressMapping.WITHOUT_VIP_CHANNEL,
             false,
-            5,
             "No outer client uses the VIP channel, so outer ports may be 2 apart.");
 
     private final int number;
     private final String key;
     private final boolean defaultValue;
-    private final int level;
+
     private final String meaning;
 
-    ClusterSetting(int number, String key, boolean defaultValue, int level, String meaning) {
+    ClusterSetting(int number, String key, boolean defaultValue, String meaning) {
         this.number = number;
         this.key = key;
         this.defaultValue = defaultValue;
-        this.level = level;
+
         this.meaning = meaning;
     }
 
@@ -84,11 +72,6 @@ public enum ClusterSetting {
 
     public String key() {
         return key;
-    }
-
-    /** Returns the lowest feature level at which it can be stored. */
-    public int level() {
-        return level;
     }
 
     /** Returns the sentence with which {@code ns config} says what the value true means. */

@@ -6,8 +6,7 @@ import java.util.Objects;
  * Holds one topic as one broker reports it: its configuration and, for a static topic, its mapping.
  *
  * @param mapping null for all but static topics, and for static ones whose mapping this report omits
- * @param mark the attribute that binds its keys to queues, or null. A cluster ignores FIFO below feature level 4, and
- *     the others below level 5
+ * @param mark the attribute that binds its keys to queues, or null
  */
 public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark mark) {
     /** @throws IllegalArgumentException when the mark is no attribute */

@@ -201,21 +201,9 @@ public final class TopicChunk {
     }
 
     TopicChunk pinned() {
-        return withFlag(TopicRecord.PINNED, true);
-    }
-
-    boolean hasAnyFlag(int flags) {
-        return IntStream.range(0, size()).anyMatch(index -> TopicRecord.hasFlag(records, start(index), flags));
-    }
-
-    TopicChunk withoutFlags(int flags) {
-        return hasAnyFlag(flags) ? withFlag(flags, false) : this;
-    }
-
-    private TopicChunk withFlag(int flag, boolean on) {
         byte[] copy = records.clone();
         for (int index = 0; index < size(); index++) {
-            TopicRecord.setFlag(copy, start(index), flag, on);
+            TopicRecord.setFlag(copy, start(index), TopicRecord.PINNED);
         }
         return new TopicChunk(copy, hashes, ends);
     }

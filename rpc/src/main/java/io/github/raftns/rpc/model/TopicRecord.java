@@ -144,9 +144,9 @@ final class TopicRecord {
         return (bytes[flagsOffset(bytes, start)] & flag) != 0;
     }
 
-    static void setFlag(byte[] bytes, int start, int flag, boolean on) {
+    static void setFlag(byte[] bytes, int start, int flag) {
         int at = flagsOffset(bytes, start);
-        bytes[at] = (byte) (on ? bytes[at] | flag : bytes[at] & ~flag);
+        bytes[at] = (byte) (bytes[at] | flag);
     }
 
     private static int flagsOffset(byte[] bytes, int start) {

@@ -181,22 +181,6 @@ public final class TopicSet implements Iterable<ReportedTopic> {
         return map(TopicChunk::withoutPinned);
     }
 
-    /** Returns whether any topic has one of these marks. */
-    public boolean hasAnyMark(Collection<OrderMark> marks) {
-        int flags = flagsOf(marks);
-        return flags != 0 && chunks.stream().anyMatch(chunk -> chunk.hasAnyFlag(flags));
-    }
-
-    /** Returns the same topics, none of which has one of these marks. */
-    public TopicSet withMarksCleared(Collection<OrderMark> marks) {
-        int flags = flagsOf(marks);
-        return flags == 0 ? this : map(chunk -> chunk.withoutFlags(flags));
-    }
-
-    private static int flagsOf(Collection<OrderMark> marks) {
-        return marks.stream().mapToInt(TopicRecord::flagOf).reduce(0, (one, other) -> one | other);
-    }
-
     private TopicSet map(UnaryOperator<TopicChunk> operation) {
         List<TopicChunk> results = new ArrayList<>(chunks);
         results.replaceAll(operation);

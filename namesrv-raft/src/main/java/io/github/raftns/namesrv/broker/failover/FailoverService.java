@@ -55,9 +55,6 @@ import org.slf4j.LoggerFactory;
  * So a change of the Raft leader costs brokers nothing. Any thread; never blocks.
  */
 public final class FailoverService implements FailoverRequests, FailoverPeers.Handler {
-    public static final String NEEDS_FINALIZE = "broker failover needs feature level " + FailoverGroup.FEATURE_LEVEL
-            + "; upgrade all members and run \"ns upgrade finalize\"";
-
     private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final Duration PROOF_INTERVAL = Duration.ofSeconds(2);
@@ -143,17 +140,10 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         return new ObservedRoles(observer);
     }
 
-    public boolean isLevelReached() {
-        return ports.views().view().featureLevel() >= FailoverGroup.FEATURE_LEVEL;
-    }
-
     /** Returns whether brokers should send their requests to this node. */
     public boolean isAvailable() {
         long ageMillis = ports.leaderAge().millis();
-        return isLevelReached()
-                && ports.leadership().current().hasLeader()
-                && ageMillis >= 0
-                && ageMillis <= STALE_AFTER_MILLIS;
+        return ports.leadership().current().hasLeader() && ageMillis >= 0 && ageMillis <= STALE_AFTER_MILLIS;
     }
 
     /** Describes all groups by what this node has heard of their replicas. */
@@ -266,9 +256,6 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     /** Runs the work on the failover thread, within the limits of time and number. */
     private CompletionStage<FailoverReply> bounded(Supplier<CompletionStage<FailoverReply>> work) {
-        if (!isLevelReached()) {
-            return CompletableFuture.completedStage(unavailable(NEEDS_FINALIZE));
-        }
         if (!free.tryAcquire()) {
             return CompletableFuture.completedStage(RequestResult.refused(
                             ResponseCode.SYSTEM_BUSY, "too many failover requests are in flight; try again")

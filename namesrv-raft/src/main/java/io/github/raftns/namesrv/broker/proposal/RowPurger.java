@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -23,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes, on the leader and from feature level 3, the rows that would otherwise pile up under ever new broker names.
+ * Removes, on the leader, the rows that would otherwise pile up under ever new broker names.
  *
  * <ul>
  *   <li>Tombstones outlast the expiry of their name's last replica, because a report from before the deletion may still
@@ -73,7 +72,7 @@ public final class RowPurger {
             oldEnough = samples.remove().applied();
         }
         Leadership current = leadership.current();
-        if (current.isLeader() && inFlight.get() == 0 && view.featureLevel() >= Membership.THIRD_FEATURE_LEVEL) {
+        if (current.isLeader() && inFlight.get() == 0) {
             due(view).limit(IN_FLIGHT_MAX).forEach(command -> propose(command, current.term()));
         }
     }

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
-import io.github.raftns.namesrv.state.command.MarkLevels;
 import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.SentAfter;
@@ -14,7 +13,6 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.Collections;
 import java.util.List;
@@ -40,17 +38,16 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
         return new ParsedRegistration(pending, registration, body.skipped());
     }
 
-    /** Returns as much of a report as the cluster can store at its feature level. */
+    /** Returns the registration that a request and its body describe. */
     static Registration registrationOf(RegisterBrokerRequest request, RegistrationBody body, RouteView view) {
         TopicTable table = ChunkMappings.attach(view, request.broker().name(), body);
-        TopicSet storable = MarkLevels.storableAt(view.featureLevel(), table.topics());
         return new Registration(
                 request.broker(),
                 request.haServerAddress(),
                 request.heartbeatTimeoutMillis(),
                 request.actingMaster(),
                 request.zone(),
-                new TopicTable(table.version(), storable, table.filterServers()));
+                table);
     }
 
     /** Returns what the registration would change in this view. */

@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param request the decoded header; its body buffer is no longer valid
  * @param body a heap copy of the body, until {@link #takeBody}
  * @param number its sequence number from {@link TopicReconciler#nextNumber}
- * @param featureLevel the cluster's feature level when it arrived
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
  * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
@@ -32,7 +31,7 @@ record PendingRegistration(
         RegistrationFingerprint fingerprint,
         TopicReconciler reconciler,
         long number,
-        int featureLevel,
+
         boolean needsConfirmation,
         Arrival arrival,
         GrowingPermit permit,

@@ -138,7 +138,7 @@ public final class RegisterBrokerHandler {
         }
         SentAfter sentAfter =
                 new SentAfter(context.view().at().index(), context.connection().sentAfter());
-        int featureLevel = context.view().featureLevel();
+
         context.releaseView();
         // Copy the body: the receive buffer is reused once this method returns.
         AtomicReference<ByteBuffer> body = new AtomicReference<>(
@@ -154,17 +154,7 @@ public final class RegisterBrokerHandler {
             boolean confirm =
                     needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
             atHeadOfQueue(new PendingRegistration(
-                    context,
-                    request,
-                    body,
-                    fingerprint,
-                    reconciler,
-                    number,
-                    featureLevel,
-                    confirm,
-                    arrival,
-                    granted,
-                    entry));
+                    context, request, body, fingerprint, reconciler, number, confirm, arrival, granted, entry));
         });
     }
 

@@ -51,8 +51,6 @@ final class TopicReconciler {
      * Describes a report that the state contains.
      *
      * @param revision the broker name's revision when the report was compared with the state
-     * @param featureLevel the level when the report arrived. A higher one may store more of it, such as message types,
-     *     so the report must then be sent and parsed again
      * @param deletesOmitted whether {@code deleteTopicWithBrokerRegistration} was on then
      * @param equalTopics the view's topics if they equalled the report, and otherwise null
      * @param counting whether a repeat must be parsed, because it counts towards a removal
@@ -61,15 +59,10 @@ final class TopicReconciler {
             RegistrationFingerprint fingerprint,
             DataVersion version,
             LogIndex revision,
-            int featureLevel,
+
             boolean deletesOmitted,
             TopicSet equalTopics,
-            boolean counting) {
-
-        boolean mustBeParsedAgain(RouteView view) {
-            return counting || featureLevel != view.featureLevel();
-        }
-    }
+            boolean counting) {}
 
     /** Identifies a series of tables that are counted together. The count restarts when either value changes. */
     private record Count(Epoch epoch, TopicName ownTopic) {}
@@ -135,9 +128,7 @@ final class TopicReconciler {
 
     /** Returns whether a report {@linkplain #isStored is stored}, and parsing it could change nothing either. */
     boolean isRecognised(RouteView view, BrokerName name, RegistrationFingerprint fingerprint) {
-        return isStored(view, name, fingerprint)
-                && !last.mustBeParsedAgain(view)
-                && last.deletesOmitted() == deletesOmitted(view);
+        return isStored(view, name, fingerprint) && !last.counting() && last.deletesOmitted() == deletesOmitted(view);
     }
 
     /** Returns whether the stored topics, apart from those that an operator has pinned, equal the last report. */
@@ -149,7 +140,7 @@ final class TopicReconciler {
     boolean equalsTable(RouteView view, BrokerName name, DataVersion version) {
         return !lastMayBeUpdate
                 && equalsLastReport(view, name)
-                && !last.mustBeParsedAgain(view)
+                && !last.counting()
                 && last.version().equals(version);
     }
 
@@ -270,7 +261,6 @@ final class TopicReconciler {
                 report.fingerprint(),
                 version,
                 group.row().revision(),
-                report.featureLevel(),
                 deletesOmitted(view),
                 equal ? group.topics() : null,
                 counting);

@@ -67,7 +67,7 @@ public final class BackupFile {
             Path file, Reads state, AppliedPoint applied, UUID clusterId, UUID historyId, Instant time)
             throws IOException {
         BackupHeader header = new BackupHeader(
-                StateRows.membership(state).featureLevelOrFirst(), // the rows of 0.1.0 have no level
+                Math.max(1, StateRows.membership(state).featureLevel()), // the rows of 0.1.0 have no level
                 clusterId,
                 historyId,
                 applied.index().value(),

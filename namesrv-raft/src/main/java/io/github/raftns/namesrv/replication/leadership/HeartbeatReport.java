@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.leadership;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -17,17 +15,11 @@ import java.util.Objects;
  * @param disconnects brokers that closed their last channel to this node and have not been reported in this term;
  *     unmodifiable. Only a hint: the leader checks before it removes a broker
  */
-public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconnected> disconnects)
-        implements FeatureGated {
+public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconnected> disconnects) {
     public HeartbeatReport {
         Objects.requireNonNull(from, "from");
         contacts = List.copyOf(contacts);
         disconnects = List.copyOf(disconnects);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.leadership;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -19,16 +17,11 @@ import java.util.Objects;
  * @param term the leader's term
  * @param suspects unmodifiable
  */
-public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) implements FeatureGated {
+public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) {
     public LivenessQuery {
         Objects.requireNonNull(from, "from");
         Objects.requireNonNull(term, "term");
         suspects = List.copyOf(suspects);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.leadership;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -15,15 +13,10 @@ import java.util.Objects;
  * @param from the member
  * @param observations at most one for each suspect, in any order; none where the member cannot tell; unmodifiable
  */
-public record LivenessReply(NodeId from, List<Observation> observations) implements FeatureGated {
+public record LivenessReply(NodeId from, List<Observation> observations) {
     public LivenessReply {
         Objects.requireNonNull(from, "from");
         observations = List.copyOf(observations);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 
     /**

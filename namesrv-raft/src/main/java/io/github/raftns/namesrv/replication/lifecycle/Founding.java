@@ -15,6 +15,8 @@ import java.util.UUID;
  * client that asks for an index of the former history does not wait for ever.
  *
  * @param members all members, none of them admitted; the founder's own is admitted as a voter under its new incarnation
+ * @param featureLevel the history starts at this level, at that of the source's rows, or at the lowest that a node runs,
+ *     whichever is highest
  * @param established whether the founder may serve alone
  */
 public record Founding(

@@ -198,7 +198,7 @@ final class FoundingRules {
         if (self.is(DiskState.Condition.FORMAT_ONE)) {
             history = self.disk().history().orElseThrow().successor(historyId);
             source = Founding.Source.OWN_DIRECTORY;
-            level = Membership.FIRST_FEATURE_LEVEL;
+            level = Membership.LOWEST_FEATURE_LEVEL;
         } else if (backup.isPresent()) {
             history = History.restored(historyId, backup.get().historyId());
             source = Founding.Source.BACKUP;
@@ -215,11 +215,11 @@ final class FoundingRules {
                 members.size() == 1);
     }
 
-    /** Returns the highest level that all support. A silent member may run any release, so it counts as level 1. */
+    /** Returns the highest level that all support. A silent member may run the former release. */
     private static int levelOfFirstStart(Survey survey, List<Member> members) {
         return members.stream()
                 .mapToInt(member ->
-                        survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.FIRST_FEATURE_LEVEL))
+                        survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.LOWEST_FEATURE_LEVEL))
                 .min()
                 .orElseThrow();
     }

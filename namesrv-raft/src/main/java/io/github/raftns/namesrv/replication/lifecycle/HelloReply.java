@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import java.util.Optional;
 
@@ -10,9 +8,4 @@ import java.util.Optional;
  *
  * @param digest the state's digest at the index asked for, if the node knows it
  */
-public record HelloReply(NodeReport report, Optional<StateDigest> digest) implements FeatureGated {
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
-}
+public record HelloReply(NodeReport report, Optional<StateDigest> digest) {}

@@ -72,6 +72,13 @@ final class LifecycleRules {
                 return other.get();
             }
         }
+        Optional<NodeReport> outdated = memberBelowLowestLevel(survey, newest);
+        if (outdated.isPresent()) {
+            return new Step.Wait("node " + outdated.get().id() + " runs release "
+                    + outdated.get().version()
+                    + ", which cannot run beside " + self.version() + ". Upgrade all nodes to 0.7.0 and run"
+                    + " \"ns upgrade finalize\" first, or stop all nodes and start them with " + self.version());
+        }
         Optional<String> rolledBack = RollbackRules.whyRolledBack(survey);
         if (rolledBack.isPresent()) {
             return new Step.MarkDamaged(rolledBack.get());
@@ -80,6 +87,20 @@ final class LifecycleRules {
                 .map(found -> underLeader(survey, found))
                 .or(() -> RollbackRules.whyReplaced(survey).map(Step.MarkDamaged::new))
                 .orElseGet(Step.Run::new);
+    }
+
+    /**
+     * Returns a member that would end if the feature level were raised to the lowest. This node must not start Raft
+     * beside it, since it could be elected and would then raise the level.
+     */
+    private static Optional<NodeReport> memberBelowLowestLevel(Survey survey, Membership newest) {
+        History own = survey.self().disk().history().orElseThrow();
+        return survey.others().stream()
+                .filter(other -> newest.isBelowLowestLevel()
+                        && other.isIn(own)
+                        && newest.member(other.id()).isPresent()
+                        && other.supportedLevel() < Membership.LOWEST_FEATURE_LEVEL)
+                .findFirst();
     }
 
     private static Step underLeader(Survey survey, NodeReport leader) {

@@ -98,9 +98,25 @@ public record LifecycleStatus(
         if (!membership.established()) {
             return "waiting for a majority of the voters to join the new cluster";
         }
+        if (membership.isBelowLowestLevel()) {
+            return waitingForLowestLevel(survey);
+        }
         return membership.member(self.id()).orElseThrow().addresses().equals(self.node())
                 ? ""
                 : "waiting for a leader to record this node's new address";
+    }
+
+    /** A leader of this release raises the level at once. One of the former release waits for the operator. */
+    private static String waitingForLowestLevel(Survey survey) {
+        NodeReport self = survey.self();
+        String levels = "feature level " + self.membership().featureLevel() + ", and release " + self.version()
+                + " serves only from level " + Membership.LOWEST_FEATURE_LEVEL;
+        return survey.ownLeader()
+                .filter(leader -> !leader.version().equals(self.version())
+                        && leader.membership().isBelowLowestLevel())
+                .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize -n "
+                        + leader.node().remoting() + "\"")
+                .orElse("this node's data has " + levels + "; waiting for a leader to raise it");
     }
 
     private static List<String> warnings(Survey survey, List<Member> listed) {
@@ -125,7 +141,7 @@ public record LifecycleStatus(
             warnings.add("the members " + absent + " have not joined and do not count; start or remove them");
         }
         int supported = survey.levelSupportedBy(membership);
-        if (supported > membership.featureLevel()) {
+        if (supported > Math.max(membership.featureLevel(), Membership.LOWEST_FEATURE_LEVEL)) {
             warnings.add("all members support feature level " + supported + "; run \"ns upgrade finalize\" to use it");
         }
         return warnings;

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * from the present state alone, so a new leader continues where the last one stopped:
  *
  * <ol>
+ *   <li>raise the feature level of old data to the lowest that this release runs;
  *   <li>record new addresses, and admit the new incarnations of members;
  *   <li>change Raft's configuration, old incarnations out and new ones in at once;
  *   <li>delete the rows of leaving members that Raft no longer counts;
@@ -64,7 +65,9 @@ final class MembershipReconciler {
         Membership membership = self.membership();
         List<ClusterMember> updated =
                 membership.members().stream().map(row -> update(row, survey)).toList();
-        if (!updated.equals(membership.members())) {
+        if (membership.isBelowLowestLevel()) {
+            propose(membership.withFeatureLevel(Membership.LOWEST_FEATURE_LEVEL));
+        } else if (!updated.equals(membership.members())) {
             propose(membership.withMembers(updated));
         } else if (!reconfigure(survey)) {
             finish(survey).ifPresent(this::propose);

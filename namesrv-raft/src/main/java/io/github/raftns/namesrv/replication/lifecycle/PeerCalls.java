@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Calls other nodes at their Raft addresses. Never blocks; every call completes, with empty if there is no answer.
  *
- * <p>These calls must always need only feature level 1, because they are how a node learns the cluster's level. So a
+ * <p>These calls are how a node learns the cluster's feature level, so they must be readable at every level. A
  * receiver ignores the fields that it does not know.
  */
 public interface PeerCalls {

@@ -191,7 +191,7 @@ final class RecoveryPlanner {
                 Founding.Source.OWN_DIRECTORY,
                 Stream.concat(Stream.of(ClusterMember.expected(self.node(), MemberRole.VOTER)), others)
                         .toList(),
-                membership.featureLevelOrFirst(),
+                membership.featureLevel(),
                 true);
     }
 

@@ -31,7 +31,6 @@ final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
         RuntimeHandlers handlers = addressee(request, runtime);
         return handlers.leaderApi()
                 .handle(LeaderRequestCodec.decode(ByteBuffer.wrap(request.content())))
-                .thenApply(handlers.gate()::require)
                 .exceptionally(ForwardProcessor::failed)
                 .thenApply(OutcomeCodec::encode);
     }

@@ -23,8 +23,6 @@ final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportReques
         RuntimeHandlers handlers = addressee(request, runtime);
         HeartbeatReportResult result =
                 handlers.leaderApi().handleReport(HeartbeatReportCodec.decodeReport(request.content()));
-        return CompletableFuture.completedStage(result)
-                .thenApply(handlers.gate()::require)
-                .thenApply(HeartbeatReportCodec::encode);
+        return CompletableFuture.completedStage(result).thenApply(HeartbeatReportCodec::encode);
     }
 }

@@ -5,7 +5,6 @@ import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.lifecycle.Hello;
 import io.github.raftns.namesrv.replication.lifecycle.HelloReply;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.HostPort;
@@ -52,7 +51,7 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
         return call(
                 address,
                 PeerMessages.LifecycleCall.newBuilder()
-                        .setHello(HelloCodec.toWire(FeatureGate.FIRST_LEVEL.require(hello)))
+                        .setHello(HelloCodec.toWire(hello))
                         .build(),
                 helloTimeout,
                 content -> HelloCodec.replyOf(PeerMessages.Hello.parseFrom(content)));

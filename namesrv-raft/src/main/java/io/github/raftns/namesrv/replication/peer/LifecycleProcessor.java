@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
@@ -27,7 +26,6 @@ final class LifecycleProcessor extends PeerProcessor<LifecycleRequest> {
             return switch (call.getCallCase()) {
                 case HELLO ->
                     CompletableFuture.completedFuture(handler.hello(HelloCodec.helloOf(call.getHello()))
-                            .map(FeatureGate.FIRST_LEVEL::require)
                             .map(reply -> HelloCodec.toWire(reply).toByteArray())
                             .orElse(new byte[0]));
                 case ADMIN_REQUEST ->

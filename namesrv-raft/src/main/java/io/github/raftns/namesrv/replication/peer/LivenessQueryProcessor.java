@@ -23,7 +23,6 @@ final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
         RuntimeHandlers handlers = addressee(request, runtime);
         return handlers.queries()
                 .handleQuery(LivenessQueryCodec.decodeQuery(request.content()))
-                .thenApply(handlers.gate()::require)
                 .thenApply(LivenessQueryCodec::encode);
     }
 }

@@ -8,8 +8,6 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
@@ -42,17 +40,16 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     private static final int ENVELOPE_BYTES_MAX = 64 << 10;
 
     private final PeerSender sender;
-    private final FeatureGate gate;
+
     private final String historyId;
     private final int frameBytesMax;
     private final Executor completion;
     private final Semaphore free;
     private final LeaderContact contact;
 
-    public PeerForwarder(
-            PeerSender sender, ReplicationConfig config, FeatureGate gate, Executor completion, LeaderContact contact) {
+    public PeerForwarder(PeerSender sender, ReplicationConfig config, Executor completion, LeaderContact contact) {
         this.sender = sender;
-        this.gate = gate;
+
         this.historyId = config.historyId().toString();
         this.frameBytesMax = config.limits().frameBytesMax();
         this.completion = completion;
@@ -62,10 +59,6 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
 
     @Override
     public CompletionStage<Outcome> forward(Member leader, LeaderRequest write, Duration timeout) {
-        Optional<String> tooNew = gate.whyRefused(write);
-        if (tooNew.isPresent()) {
-            return CompletableFuture.completedStage(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, tooNew.get()));
-        }
         if (!free.tryAcquire()) {
             return CompletableFuture.completedStage(new Outcome.Overloaded("forwards in flight"));
         }
@@ -88,7 +81,10 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     @Override
     public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
         long sent = contact.now();
-        return call(leader, report, new HeartbeatReportRequest(historyId, HeartbeatReportCodec.encode(report)), timeout)
+        return sender.call(
+                        leader.raft(),
+                        new HeartbeatReportRequest(historyId, HeartbeatReportCodec.encode(report)),
+                        timeout)
                 .thenApplyAsync(
                         reply -> {
                             HeartbeatReportResult result = reply.flatMap(given ->
@@ -104,7 +100,8 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
 
     @Override
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
-        return call(member, query, new LivenessQueryRequest(historyId, LivenessQueryCodec.encode(query)), timeout)
+        return sender.call(
+                        member.raft(), new LivenessQueryRequest(historyId, LivenessQueryCodec.encode(query)), timeout)
                 .thenApplyAsync(
                         reply -> reply.flatMap(
                                 given -> read(given, LivenessQueryReply.class, content -> replyOf(member, content))),
@@ -114,21 +111,11 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     @Override
     public CompletionStage<Optional<FailoverAnswer>> callFailover(Member member, FailoverCall call, Duration timeout) {
         FailoverCallRequest request = new FailoverCallRequest(historyId, call.toByteArray());
-        return call(member, request, request, timeout)
+        return sender.call(member.raft(), request, timeout)
                 .thenApply(reply -> reply.flatMap(given -> read(
                         given,
                         FailoverCallReply.class,
                         content -> FailoverCallProcessor.parse(FailoverAnswer.parser(), content))));
-    }
-
-    private CompletionStage<Optional<Object>> call(
-            Member member, FeatureGated content, PeerRequest request, Duration timeout) {
-        Optional<String> tooNew = gate.whyRefused(content);
-        if (tooNew.isPresent()) {
-            LOG.error("a message to another node was not sent: {}", tooNew.get());
-            return CompletableFuture.completedStage(Optional.empty());
-        }
-        return sender.call(member.raft(), request, timeout);
     }
 
     private static LivenessReply replyOf(Member member, byte[] content) {

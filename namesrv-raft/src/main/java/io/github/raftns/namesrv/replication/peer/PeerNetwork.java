@@ -11,7 +11,6 @@ import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.net.InetSocketAddress;
@@ -67,12 +66,9 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Passes the forwarded writes and liveness messages of this history to a runtime, until {@link #detach}. */
     public void attach(
-            UUID historyId,
-            FeatureGate gate,
-            LeaderApi leaderApi,
-            LivenessQueryHandler queries,
-            FailoverPeers.Handler failover) {
-        runtime = Optional.of(new RuntimeHandlers(historyId.toString(), gate, leaderApi, queries, failover));
+            UUID historyId, LeaderApi leaderApi, LivenessQueryHandler queries, FailoverPeers.Handler failover) {
+
+        runtime = Optional.of(new RuntimeHandlers(historyId.toString(), leaderApi, queries, failover));
     }
 
     public void detach() {

@@ -3,12 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 
 /** Holds the components of the runtime that answer other nodes of its history. */
 record RuntimeHandlers(
-        String historyId,
-        FeatureGate gate,
-        LeaderApi leaderApi,
-        LivenessQueryHandler queries,
-        FailoverPeers.Handler failover) {}
+        String historyId, LeaderApi leaderApi, LivenessQueryHandler queries, FailoverPeers.Handler failover) {}

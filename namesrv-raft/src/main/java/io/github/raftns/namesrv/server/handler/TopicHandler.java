@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.registration.SingleTopicReports;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
@@ -41,8 +40,7 @@ final class TopicHandler {
         }
         SortedMap<BrokerName, TopicConfig> queues = new TreeMap<>();
         request.queues().forEach(entry -> queues.put(entry.broker(), config(request.topic(), entry)));
-        boolean pinned =
-                !reports.record(context, request) && context.view().featureLevel() >= Membership.SECOND_FEATURE_LEVEL;
+        boolean pinned = !reports.record(context, request);
         writes.write(context, new PutTopic(request.topic(), queues, pinned), (view, outcome) -> Response.ok());
     }
 

@@ -15,29 +15,14 @@ import java.util.stream.Stream;
  * @param members sorted by id
  */
 public record Membership(long revision, int featureLevel, boolean established, List<ClusterMember> members) {
-    /** The level of release 0.2.0, which every later release supports. */
-    public static final int FIRST_FEATURE_LEVEL = 1;
-
-    /** From this level on, the topics of a broker name follow its master's tables. */
-    public static final int SECOND_FEATURE_LEVEL = 2;
-
-    /** From this level on, the leader purges the rows that departed brokers and cleaned failover groups have left. */
-    public static final int THIRD_FEATURE_LEVEL = 3;
-
     /**
-     * From this level on, the state holds which topics have the message type FIFO, and the order of queues. It also
-     * ignores the topics of a plain slave whose master is merely silent.
+     * The lowest feature level at which a node serves or writes. Stored data may have a lower one, which the first
+     * leader raises. See docs/reference/log-format.md.
      */
-    public static final int FOURTH_FEATURE_LEVEL = 4;
-
-    /**
-     * From this level on, the state also holds which topics have the message type LITE, or are compacted. It also
-     * allows {@code ReplaceKv} and {@code raft.outerWithoutVipChannel}.
-     */
-    public static final int FIFTH_FEATURE_LEVEL = 5;
+    public static final int LOWEST_FEATURE_LEVEL = 5;
 
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = FIFTH_FEATURE_LEVEL;
+    public static final int NEWEST_FEATURE_LEVEL = 5;
 
     /** The membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());
@@ -55,9 +40,9 @@ public record Membership(long revision, int featureLevel, boolean established, L
         }
     }
 
-    /** Returns the feature level, or the first one if no membership is known. */
-    public int featureLevelOrFirst() {
-        return Math.max(FIRST_FEATURE_LEVEL, featureLevel);
+    /** Returns whether the feature level must be raised before a node of this release serves or writes. */
+    public boolean isBelowLowestLevel() {
+        return featureLevel < LOWEST_FEATURE_LEVEL;
     }
 
     public Optional<ClusterMember> member(NodeId id) {

@@ -15,9 +15,4 @@ public record ChangeFailoverGroup(FailoverGroup next, EventKind event, Term term
             throw new IllegalArgumentException(event.label() + " is no event of a failover group");
         }
     }
-
-    @Override
-    public int requiredLevel() {
-        return FailoverGroup.FEATURE_LEVEL;
-    }
 }

@@ -11,9 +11,4 @@ public record ChangeMembership(Membership next) implements Command {
     public ChangeMembership {
         Objects.requireNonNull(next, "next");
     }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.Objects;
@@ -28,10 +27,5 @@ public record ChangePermission(BrokerName broker, boolean writable, long leaderT
     /** Returns whether the command changes this mask, which is null for none. A wipe does not replace a drain. */
     public boolean changes(GroupRecord.Mask mask) {
         return writable ? mask != null : mask == null || (drain && !mask.drained());
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,12 +1,10 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-
 /**
  * Represents one entry of the Raft log. Whatever is uncertain (time, failure detection) was decided by the leader and
  * is written in the command, so applying it depends only on index, term, command and state.
  */
-public sealed interface Command extends FeatureGated
+public sealed interface Command
         permits RegisterBroker,
                 UnregisterBroker,
                 ExpireBroker,

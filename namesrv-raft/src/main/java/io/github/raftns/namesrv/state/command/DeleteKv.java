@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.KvKey;
 import java.util.Objects;
 
@@ -8,10 +7,5 @@ import java.util.Objects;
 public record DeleteKv(KvKey item) implements Write {
     public DeleteKv {
         Objects.requireNonNull(item, "item");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
@@ -14,10 +13,5 @@ import java.util.Objects;
 public record DeleteTopic(TopicName topic, ClusterName cluster) implements Write {
     public DeleteTopic {
         Objects.requireNonNull(topic, "topic");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ClusterSetting;
@@ -37,10 +36,5 @@ public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics, bo
     /** Creates a command after which the broker name may still have former topics. */
     public DropTopics(BrokerKey broker, Base base, List<TopicName> topics) {
         this(broker, base, topics, false);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

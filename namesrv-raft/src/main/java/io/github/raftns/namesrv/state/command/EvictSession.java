@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
@@ -17,10 +16,5 @@ public record EvictSession(SessionId session, LogIndex used, Term term) implemen
         Objects.requireNonNull(session, "session");
         Objects.requireNonNull(used, "used");
         Objects.requireNonNull(term, "term");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
@@ -25,10 +24,5 @@ public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion
     /** Creates a command that applies whatever the broker's data version is. */
     public ExpireBroker(BrokerKey broker, Epoch epoch, Term term) {
         this(broker, epoch, term, null);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

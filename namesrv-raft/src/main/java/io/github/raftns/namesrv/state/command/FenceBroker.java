@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
@@ -32,10 +31,5 @@ public record FenceBroker(
     /** Creates a command that applies whatever the broker's data version is. */
     public FenceBroker(BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis) {
         this(broker, epoch, term, cause, leaderTimeMillis, null);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,14 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
-
 /**
  * Marks a log index at which the nodes' states can be compared, and changes nothing. Every node keeps a read handle on
  * its state at this entry's index for a while, so that all digests can be recomputed and compared at one index.
  */
-public record MarkState() implements Command {
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
-}
+public record MarkState() implements Command {}

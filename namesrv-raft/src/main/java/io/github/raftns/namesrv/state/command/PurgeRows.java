@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.Objects;
 
@@ -20,10 +19,5 @@ public record PurgeRows(BrokerName broker, Kind kind, long revision) implements 
     public PurgeRows {
         Objects.requireNonNull(broker, "broker");
         Objects.requireNonNull(kind, "kind");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.THIRD_FEATURE_LEVEL;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Objects;
@@ -10,10 +9,5 @@ public record PutKv(KvKey item, KvValue value) implements Write {
     public PutKv {
         Objects.requireNonNull(item, "item");
         Objects.requireNonNull(value, "value");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
@@ -45,10 +44,5 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
     public TopicSet on(BrokerName broker, ReportedTopic known) {
         TopicSet one = TopicSet.of(new ReportedTopic(queues.get(broker), null, known == null ? null : known.mark()));
         return pinned ? one.pinned() : one;
-    }
-
-    @Override
-    public int requiredLevel() {
-        return pinned ? Membership.SECOND_FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }
 }

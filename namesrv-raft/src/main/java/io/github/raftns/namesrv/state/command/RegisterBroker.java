@@ -49,13 +49,4 @@ public record RegisterBroker(
     public RegisterBroker(Registration registration, Base base, boolean complete, long leaderTimeMillis) {
         this(registration, base, complete, leaderTimeMillis, BrokerProcess.SAME, LogIndex.NONE);
     }
-
-    @Override
-    public int requiredLevel() {
-        return levelOf(registration);
-    }
-
-    public static int levelOf(Registration registration) {
-        return MarkLevels.requiredBy(registration.table().topics());
-    }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Collections;
@@ -23,15 +22,5 @@ public record ReplaceKv(PutKv put, SortedMap<String, KvValue> replaced) implemen
                 throw new IllegalArgumentException(put.item() + " cannot replace itself");
             }
         }
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIFTH_FEATURE_LEVEL;
-    }
-
-    @Override
-    public String description() {
-        return "moving an outer address";
     }
 }

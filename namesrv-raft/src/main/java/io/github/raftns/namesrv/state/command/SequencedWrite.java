@@ -14,9 +14,4 @@ public record SequencedWrite(WriteNumber number, Write write) implements Command
         Objects.requireNonNull(number, "number");
         Objects.requireNonNull(write, "write");
     }
-
-    @Override
-    public int requiredLevel() {
-        return write.requiredLevel();
-    }
 }

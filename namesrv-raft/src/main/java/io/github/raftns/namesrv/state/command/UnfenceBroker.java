@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;
@@ -18,10 +17,5 @@ public record UnfenceBroker(BrokerKey broker, Epoch epoch, Term term) implements
         Objects.requireNonNull(broker, "broker");
         Objects.requireNonNull(epoch, "epoch");
         Objects.requireNonNull(term, "term");
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

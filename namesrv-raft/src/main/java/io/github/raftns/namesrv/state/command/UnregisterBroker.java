@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -35,10 +34,5 @@ public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recor
     public boolean removes(ReplicaRecord replica) {
         return replica.epoch().equals(epoch)
                 || (timestamp != null && replica.dataVersion().timestamp() <= timestamp);
-    }
-
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

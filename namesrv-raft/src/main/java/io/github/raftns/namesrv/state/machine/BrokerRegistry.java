@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -27,6 +26,9 @@ import java.util.Optional;
  * ids). Called by {@link CommandApplier}; stateless.
  */
 final class BrokerRegistry {
+    /** Entries of a lower feature level must replay as they were applied: no group followed its master then. */
+    private static final int FOLLOWS_MASTER_FROM_LEVEL = 2;
+
     private BrokerRegistry() {}
 
     static Outcome register(Entry entry, RegisterBroker command) {
@@ -59,7 +61,7 @@ final class BrokerRegistry {
         if (broker.id().isMaster()) {
             group.setMasterUnregistered(false);
             if (replica.epoch().index() == entry.index().value()
-                    && MembershipRows.read(entry.rows()).featureLevel() >= Membership.SECOND_FEATURE_LEVEL) {
+                    && MembershipRows.read(entry.rows()).featureLevel() >= FOLLOWS_MASTER_FROM_LEVEL) {
                 group.followMaster();
             }
             if (command.process().isNew()) {

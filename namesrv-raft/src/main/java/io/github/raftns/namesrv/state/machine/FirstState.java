@@ -99,25 +99,20 @@ public final class FirstState {
      * marks the failover groups as held, replaces the membership, recomputes the digest, and stores this index and term
      * as the applied point.
      *
-     * <p>The feature level never falls below that of the rows. A recovery may have replayed an entry that raises it, of
+     * <p>The feature level is at least {@link Membership#LOWEST_FEATURE_LEVEL}, and that of the rows. A recovery may have replayed an entry that raises it, of
      * which the recovery plan knew nothing.
      */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
         writeConvertedTopics();
         flush();
-        int level =
-                Math.max(membership.featureLevel(), StateRows.membership(store).featureLevel());
+        int level = Math.max(
+                Membership.LOWEST_FEATURE_LEVEL,
+                Math.max(membership.featureLevel(), StateRows.membership(store).featureLevel()));
         put(
                 RowKeys.membership(),
                 RowValues.of(
                         new Membership(membership.revision(), level, membership.established(), membership.members())));
         FailoverRows.holdAll(store, batch);
-        for (ClusterSetting setting : ClusterSetting.values()) {
-            if (setting.level() > level) {
-                // Once the level allows them, a leader stores the configured values, except for the queue order.
-                batch.delete(RowKeys.setting(setting));
-            }
-        }
         for (RowKind kind : List.of(RowKind.SESSION, RowKind.UNREGISTER)) {
             store.scan(RowKeys.table(kind), (key, value) -> {
                 batch.delete(key);

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -18,6 +17,9 @@ import java.util.List;
  * stateless.
  */
 final class TopicReports {
+    /** Entries of a lower feature level must replay as they were applied. */
+    private static final int SILENT_MASTER_KEEPS_TOPICS_FROM_LEVEL = 4;
+
     private TopicReports() {}
 
     /** Stores the topics of a replica that has just been put into its group. */
@@ -54,13 +56,13 @@ final class TopicReports {
 
     /**
      * Returns whether a slave's topics are ignored because its master is merely silent. Released logs must replay as
-     * they were applied, so the leader covers the other levels and slaves, by leaving those topics out of the entry.
+     * they were applied, so the leader covers the other slaves, by leaving those topics out of the entry.
      */
     private static boolean silentMasterKeepsTopics(Entry entry, GroupEdit group, ActingMaster ofSlave) {
         return ofSlave != ActingMaster.ENABLED
                 && group.replica(BrokerId.MASTER)
                         .filter(ReplicaRecord::isFencedForSilence)
                         .isPresent()
-                && MembershipRows.read(entry.rows()).featureLevel() >= Membership.FOURTH_FEATURE_LEVEL;
+                && MembershipRows.read(entry.rows()).featureLevel() >= SILENT_MASTER_KEEPS_TOPICS_FROM_LEVEL;
     }
 }

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.state.outcome;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
@@ -9,7 +7,7 @@ import java.util.Objects;
  * Reports the result of a request or command. The type tells the caller what to do next, and only {@link Applied} and
  * {@link Unchanged} mean success.
  */
-public sealed interface Outcome extends FeatureGated
+public sealed interface Outcome
         permits Outcome.Success, Outcome.Refused, Outcome.NotLeader, Outcome.Overloaded, Outcome.Unknown {
     /** The state reflects the request. */
     sealed interface Success extends Outcome permits Applied, Unchanged {
@@ -72,10 +70,5 @@ public sealed interface Outcome extends FeatureGated
     /** Whether the state reflects the request. */
     default boolean isSuccess() {
         return this instanceof Success;
-    }
-
-    @Override
-    default int requiredLevel() {
-        return this instanceof Refused refused ? refused.reason().level() : Membership.FIRST_FEATURE_LEVEL;
     }
 }

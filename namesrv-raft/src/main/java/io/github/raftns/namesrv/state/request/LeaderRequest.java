@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.state.request;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -16,7 +14,7 @@ import java.util.Objects;
  * Represents a request to the leader, before it is validated. A request may be forwarded once. Most
  * requests hold a command that is proposed as it is; a registration is first reduced to a difference.
  */
-public sealed interface LeaderRequest extends FeatureGated
+public sealed interface LeaderRequest
         permits LeaderRequest.Register,
                 LeaderRequest.Update,
                 LeaderRequest.Offer,
@@ -43,11 +41,6 @@ public sealed interface LeaderRequest extends FeatureGated
         public Register(Registration registration) {
             this(registration, null);
         }
-
-        @Override
-        public int requiredLevel() {
-            return RegisterBroker.levelOf(registration);
-        }
     }
 
     /**
@@ -66,11 +59,6 @@ public sealed interface LeaderRequest extends FeatureGated
         public Update(Registration changes, Epoch epoch) {
             this(changes, epoch, Arrival.USUAL);
         }
-
-        @Override
-        public int requiredLevel() {
-            return RegisterBroker.levelOf(changes);
-        }
     }
 
     /**
@@ -81,11 +69,6 @@ public sealed interface LeaderRequest extends FeatureGated
     record Offer(BrokerKey broker, long fingerprintHigh, long fingerprintLow) implements LeaderRequest {
         public Offer {
             Objects.requireNonNull(broker, "broker");
-        }
-
-        @Override
-        public int requiredLevel() {
-            return Membership.FIRST_FEATURE_LEVEL;
         }
     }
 
@@ -107,11 +90,6 @@ public sealed interface LeaderRequest extends FeatureGated
         public Confirm(BrokerKey broker, Epoch epoch) {
             this(broker, epoch, false);
         }
-
-        @Override
-        public int requiredLevel() {
-            return Membership.FIRST_FEATURE_LEVEL;
-        }
     }
 
     /**
@@ -132,16 +110,6 @@ public sealed interface LeaderRequest extends FeatureGated
 
         public Origin origin(long leaderTimeMillis) {
             return requester.isEmpty() ? Origin.NONE : new Origin(leaderTimeMillis, requester, "");
-        }
-
-        @Override
-        public int requiredLevel() {
-            return command.requiredLevel();
-        }
-
-        @Override
-        public String description() {
-            return command.description();
         }
     }
 }

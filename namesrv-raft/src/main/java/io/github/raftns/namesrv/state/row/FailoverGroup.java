@@ -28,7 +28,6 @@ public record FailoverGroup(
         SortedMap<Long, Replica> replicas,
         Roles roles,
         Status status) {
-    public static final int FEATURE_LEVEL = 2;
     public static final long NO_MASTER = 0;
 
     /**

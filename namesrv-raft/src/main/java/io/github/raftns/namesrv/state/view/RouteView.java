@@ -447,11 +447,6 @@ public final class RouteView {
         return record == null ? LogIndex.NONE : record.last();
     }
 
-    /** Returns the feature level at which the cluster runs. */
-    public int featureLevel() {
-        return configuration.membership().featureLevelOrFirst();
-    }
-
     public Configuration configuration() {
         return configuration;
     }

@@ -3,10 +3,7 @@ package io.github.raftns.namesrv.broker.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
-import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -26,8 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that departed brokers and cleaned failover groups give their quota back. */
 class RowPurgerTest {
@@ -41,7 +36,7 @@ class RowPurgerTest {
 
     @Test
     void theTombstonesOfAnExpiredBrokerStayForAMinute() {
-        leadAt(3);
+        lead();
         time.advance(Duration.ofMinutes(5));
         Map<String, String> before = log.rows();
         expireWithTombstone();
@@ -55,7 +50,7 @@ class RowPurgerTest {
 
     @Test
     void aWipeOutlastsTheTombstones() {
-        leadAt(3);
+        lead();
         expireWithTombstone();
         log.append(new ChangePermission(NAME, false, 1));
 
@@ -67,7 +62,7 @@ class RowPurgerTest {
 
     @Test
     void aCleanedGroupTakesNoQuotaAndKeepsItsNextId() {
-        leadAt(3);
+        lead();
         cleanGroups(1);
         assertThat(view().weightBytes()).isZero();
 
@@ -78,7 +73,7 @@ class RowPurgerTest {
 
     @Test
     void theOldestCleanedGroupsArePurgedBeyondTheLimit() {
-        leadAt(3);
+        lead();
         cleanGroups(TOO_MANY);
 
         time.advance(Duration.ofMinutes(1));
@@ -91,7 +86,7 @@ class RowPurgerTest {
 
     @Test
     void aNameThatIsUsedAgainWhileItsPurgeIsUnderWayKeepsItsRows() {
-        leadAt(3);
+        lead();
         expireWithTombstone();
         log.pause();
         time.advance(Duration.ofMinutes(2));
@@ -109,24 +104,7 @@ class RowPurgerTest {
         assertThat(log.rows()).isEqualTo(before);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void atEarlierLevelsTheRowsStayAndTheQuotaBoundsThem(int level) {
-        leadAt(level);
-        expireWithTombstone();
-        cleanGroups(TOO_MANY);
-
-        time.advance(Duration.ofMinutes(5));
-
-        assertThat(log.entries()).noneMatch(PurgeRows.class::isInstance);
-        assertThat(view().tombstone(NAME, ORDERS)).isNotNull();
-        assertThat(view().weightBytes()).isGreaterThan(50_000);
-        assertThat(new FeatureGate(() -> level).whyRefused(new PurgeRows(NAME, PurgeRows.Kind.TOMBSTONES, 1)))
-                .isPresent();
-    }
-
-    private void leadAt(int level) {
-        log.append(new ChangeMembership(Membership.NONE.withFeatureLevel(level)));
+    private void lead() {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, log.term().number()));
         new RowPurger(log.views(), leadership, log, time).start(time);

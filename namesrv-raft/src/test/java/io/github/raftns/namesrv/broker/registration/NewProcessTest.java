@@ -295,16 +295,6 @@ class NewProcessTest {
     }
 
     @Test
-    void atFeatureLevelOneFormerTopicsAreDroppedOnlyOnce() {
-        close(old);
-        Brokers later = RESTARTED.versioned(1).with("b", "c1");
-
-        registers(fresh, RESTARTED, RESTARTED, later, later, later);
-
-        assertThat(has("kept")).isTrue();
-    }
-
-    @Test
     void formerTopicsAreDroppedAfterACleanRestartBesideASlave() {
         registers(ofSlave, SLAVE);
         node.ask(new UnregisterBrokerRequest(MASTER.identity()), old);

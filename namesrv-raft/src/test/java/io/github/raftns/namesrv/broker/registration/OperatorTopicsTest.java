@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -24,7 +25,6 @@ class OperatorTopicsTest {
 
     @Test
     void anOperatorsTopicStaysAndCostsTheBrokerNoTables() {
-        server.finalizeUpgrade();
         server.register(OLD);
         server.putTopic(operator, "put");
         server.register(NEW, NEW, NEW, NEW);
@@ -35,7 +35,6 @@ class OperatorTopicsTest {
 
     @Test
     void aTopicThatIsPutWhileItIsBeingCountedStays() {
-        server.finalizeUpgrade();
         server.register(OLD, NEW, NEW);
         server.putTopic(operator, "gone");
         server.register(NEW);
@@ -45,7 +44,6 @@ class OperatorTopicsTest {
 
     @Test
     void anOperatorsTopicBelongsToTheMasterOnceTheMasterReportsIt() {
-        server.finalizeUpgrade();
         server.register(OLD);
         server.putTopic(operator, "gone");
         server.register(OLD, NEW, NEW, NEW);
@@ -55,7 +53,6 @@ class OperatorTopicsTest {
 
     @Test
     void anOperatorsTopicIsDroppedAfterARestartOfTheMaster() {
-        server.finalizeUpgrade();
         server.register(NEW);
         server.putTopic(operator, "put");
         node.router.closed(node.peer, new Ending(false));
@@ -66,7 +63,6 @@ class OperatorTopicsTest {
 
     @Test
     void aBrokersOwnSingleTopicCountsAsAReportAndGetsNoPin() {
-        server.finalizeUpgrade();
         server.register(OLD, NEW, NEW);
         server.putTopic(node.peer, "gone");
         server.register(NEW, NEW);
@@ -77,15 +73,13 @@ class OperatorTopicsTest {
     }
 
     @Test
-    void nothingGoesUntilTheMasterHasRegisteredAfreshAtLevelTwo() {
+    void nothingThatWasStoredAtLevelOneGoesUntilTheMasterHasRegisteredAfresh() {
+        server.moveToLevel(1);
         server.register(OLD, broker("b", 1));
-        server.putTopic(operator, "put");
-        server.register(NEW, NEW, NEW);
-        assertThat(node.log.entries()).allMatch(command -> command.requiredLevel() == 1);
-        server.finalizeUpgrade();
+        server.moveToLevel(Membership.LOWEST_FEATURE_LEVEL);
         Brokers later = NEW.versioned(3);
-        server.register(later, later, later);
-        assertThat(server.topics()).contains("gone", "put");
+        server.register(later, later, later, later);
+        assertThat(server.topics()).contains("gone");
 
         ReplicaRecord master = server.view().replica(OLD.identity().key());
         node.log.append(new ExpireBroker(master.key(), master.epoch(), node.log.term()));
@@ -94,12 +88,11 @@ class OperatorTopicsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theSettingRemovesEveryOmittedTopicAtEitherLevel(boolean finalized) {
-        if (finalized) {
-            server.finalizeUpgrade();
-        }
+    @ValueSource(ints = {1, Membership.LOWEST_FEATURE_LEVEL})
+    void theSettingRemovesEveryOmittedTopicAtWhateverLevelItWasStored(int level) {
+        server.moveToLevel(level);
         server.register(OLD);
+        server.moveToLevel(Membership.LOWEST_FEATURE_LEVEL);
         server.putTopic(operator, "put");
         server.register(NEW, NEW, NEW, NEW);
         server.deleteWithRegistration(true);

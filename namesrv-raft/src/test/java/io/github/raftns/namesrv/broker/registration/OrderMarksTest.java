@@ -2,37 +2,33 @@ package io.github.raftns.namesrv.broker.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
-import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.OrderMark;
-import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks when a cluster stores the attribute that marks a topic as ordered. */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"FIFO, 4", "LITE, 5", "COMPACTION, 5"})
+@EnumSource(names = {"FIFO", "LITE", "COMPACTION"})
 class OrderMarksTest {
     private static final TopicName ORDERS = new TopicName("orders");
 
     private final OrderMark mark;
-    private final int level;
+
     private final Brokers broker;
     private final TestNode node = new TestNode();
     private final RegisteringNode server = new RegisteringNode(node);
 
-    OrderMarksTest(OrderMark mark, int level) {
+    OrderMarksTest(OrderMark mark) {
         this.mark = mark;
-        this.level = level;
+
         this.broker = Brokers.broker("b")
                 .versioned(1)
                 .with(List.of(
@@ -41,13 +37,10 @@ class OrderMarksTest {
     }
 
     @Test
-    void anUpgradedClusterAsksForAnUnchangedTableAndLearnsTheMarkFromIt() {
-        moveToLevel(level - 1);
-        server.register(broker, broker);
+    void aNodeAsksForATableThatWasStoredWithoutMarksAndLearnsTheMarkFromIt() {
+        Brokers unmarked = broker.with(List.of(Brokers.topic("b", 1), Brokers.topic("orders", 8)));
+        node.log.append(new RegisterBroker(unmarked.registration(), null, true, 0));
         assertThat(storedMark()).isEmpty();
-        assertThat(server.asksForTable(broker)).isFalse();
-
-        moveToLevel(level);
 
         assertThat(server.asksForTable(broker)).isTrue();
         server.register(broker);
@@ -57,7 +50,7 @@ class OrderMarksTest {
 
     @Test
     void aTopicThatIsRegisteredAloneKeepsItsMarkAndATableCanEndIt() {
-        moveToLevel(level);
+
         server.register(broker);
 
         server.putTopic(node.peer, "orders");
@@ -67,22 +60,6 @@ class OrderMarksTest {
 
         server.register(broker.versioned(2).with("b", "orders"));
         assertThat(storedMark()).isEmpty();
-    }
-
-    @Test
-    void whateverCarriesTheMarkNeedsItsFeatureLevel() {
-        Registration report = broker.registration();
-
-        assertThat(List.of(
-                        new RegisterBroker(report, null, true, 0),
-                        new LeaderRequest.Register(report),
-                        new LeaderRequest.Update(report, new Epoch(1))))
-                .allMatch(value -> value.requiredLevel() == level);
-    }
-
-    private void moveToLevel(int level) {
-        node.log.append(
-                new ChangeMembership(server.view().configuration().membership().withFeatureLevel(level)));
     }
 
     private Optional<OrderMark> storedMark() {

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.broker.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -32,8 +31,8 @@ final class RegisteringNode {
         this.node = node;
     }
 
-    void finalizeUpgrade() {
-        node.log.append(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.SECOND_FEATURE_LEVEL)));
+    void moveToLevel(int level) {
+        node.log.append(new ChangeMembership(view().configuration().membership().withFeatureLevel(level)));
     }
 
     void deleteWithRegistration(boolean on) {

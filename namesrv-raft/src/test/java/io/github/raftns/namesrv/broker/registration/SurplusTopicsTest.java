@@ -25,8 +25,7 @@ class SurplusTopicsTest {
     private final RegisteringNode server = new RegisteringNode(node);
 
     @BeforeEach
-    void registerAtLevelTwo() {
-        server.finalizeUpgrade();
+    void register() {
         server.register(OLD);
     }
 
@@ -205,7 +204,6 @@ class SurplusTopicsTest {
     @Test
     void aNodeWithoutMemoryAnswersTheRepeatAndRemovesLater() {
         RegisteringNode small = new RegisteringNode(new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1)));
-        small.finalizeUpgrade();
         small.register(OLD, NEW, NEW);
         small.node.workers.pause();
         small.node.register(broker("other")); // takes the only permit

@@ -82,7 +82,6 @@ class VersionQueryTest {
 
     @Test
     void aBrokerIsAskedForItsTableUntilASurplusTopicIsDropped() {
-        server.finalizeUpgrade();
         server.register(OLD);
         for (int period = 0; period < 4; period++) {
             assertThat(server.asksForTable(NEW)).isTrue();

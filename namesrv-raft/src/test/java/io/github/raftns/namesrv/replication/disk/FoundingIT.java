@@ -94,15 +94,15 @@ class FoundingIT {
         DiskState first = Directories.found(path, Founding.Source.NOTHING);
         Directories.copy(path, elsewhere);
         try (SoloRuntime runtime = SoloRuntime.start(path, first)) {
-            runtime.apply(new ChangeMembership(first.membership().withFeatureLevel(2)));
+            runtime.apply(new ChangeMembership(first.membership().withFeatureLevel(6)));
         }
         Disk.deleteTree(path.resolve("state"));
         Files.move(elsewhere.resolve("state"), path.resolve("state"));
-        assertThat(stateOf(path).membership().featureLevel()).isEqualTo(1);
+        assertThat(stateOf(path).membership().featureLevel()).isEqualTo(5);
 
         DiskState recovered = Directories.found(path, Founding.Source.OWN_DIRECTORY);
 
-        assertThat(recovered.membership().featureLevel()).isEqualTo(2);
+        assertThat(recovered.membership().featureLevel()).isEqualTo(6);
     }
 
     @ParameterizedTest

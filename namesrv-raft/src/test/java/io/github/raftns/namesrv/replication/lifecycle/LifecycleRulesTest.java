@@ -102,7 +102,7 @@ class LifecycleRulesTest {
 
     @Test
     void aBackupOfANewerFeatureLevelIsRefused() {
-        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 2));
+        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 6));
 
         assertThatThrownBy(() -> next(empty(1)))
                 .isInstanceOf(CannotRun.class)
@@ -113,40 +113,40 @@ class LifecycleRulesTest {
     void aFirstStartChoosesTheHighestLevelThatAllListedNodesSupport() throws CannotRun {
         bootstrap = Bootstrap.MAJORITY;
 
-        assertThat(foundedLevel(agreeing(1), agreeing(2), agreeing(3))).isEqualTo(3);
-        assertThat(foundedLevel(agreeing(1), agreeing(2), empty(3).supporting(2)))
-                .isEqualTo(2);
+        assertThat(foundedLevel(agreeing(1), agreeing(2), agreeing(3))).isEqualTo(7);
+        assertThat(foundedLevel(agreeing(1), agreeing(2), empty(3).supporting(6)))
+                .isEqualTo(6);
     }
 
     @Test
-    void aListedNodeThatIsNotHeardAtAFirstStartCountsAsLevelOne() throws CannotRun {
+    void aListedNodeThatIsNotHeardAtAFirstStartCountsAsTheLowestLevel() throws CannotRun {
         bootstrap = Bootstrap.MAJORITY;
 
-        assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(1);
+        assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(5);
     }
 
     @Test
     void aRestoreKeepsTheLevelOfItsBackup() throws CannotRun {
-        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 2));
+        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 6));
 
         assertThat(foundedLevel(agreeing(1).restoring("a"), agreeing(2), agreeing(3)))
-                .isEqualTo(2);
+                .isEqualTo(6);
     }
 
     @Test
-    void aMigrationStaysAtLevelOne() throws CannotRun {
+    void aMigrationReachesTheLowestLevel() throws CannotRun {
         DiskState.Condition former = DiskState.Condition.FORMAT_ONE;
 
         assertThat(foundedLevel(
                         agreeing(1).condition(former),
                         agreeing(2).condition(former),
                         agreeing(3).condition(former)))
-                .isEqualTo(1);
+                .isEqualTo(5);
     }
 
-    /** Returns a node that supports level 3 and has agreed that node 1 founds. */
+    /** Returns a node that supports level 7 and has agreed that node 1 founds. */
     private static ReportBuilder agreeing(int number) {
-        return empty(number).supporting(3).promising(new Promise(id(1), new UUID(0, 9)));
+        return empty(number).supporting(7).promising(new Promise(id(1), new UUID(0, 9)));
     }
 
     private int foundedLevel(ReportBuilder founder, ReportBuilder... others) throws CannotRun {
@@ -238,10 +238,44 @@ class LifecycleRulesTest {
 
     @Test
     void aReleaseBelowTheFeatureLevelNeitherRunsNorJoins() throws CannotRun {
-        ReportBuilder upgraded = leader(2).with(THREE.withFeatureLevel(2));
+        ReportBuilder upgraded = leader(2).with(THREE.withFeatureLevel(6));
 
-        assertThat(refuses(follower(1), upgraded)).contains("feature level 2", "upgrade this node");
-        assertThat(refuses(empty(1), upgraded)).contains("feature level 2", "upgrade this node");
+        assertThat(refuses(follower(1), upgraded)).contains("feature level 6", "upgrade this node");
+        assertThat(refuses(empty(1), upgraded)).contains("feature level 6", "upgrade this node");
+    }
+
+    @Test
+    void belowTheLowestLevelNoRaftStartsBesideAMemberThatLacksThatLevel() throws CannotRun {
+        Membership old = THREE.withFeatureLevel(4);
+        ReportBuilder outdated = follower(2).with(old).running("0.5.0").supporting(4);
+
+        assertThat(waits(follower(1).with(old), outdated, leader(3).with(old)))
+                .contains("node n2 runs release 0.5.0", "ns upgrade finalize", "stop all nodes");
+        assertThat(next(follower(1).with(old), leader(3).with(old))).isEqualTo(new Step.Run());
+    }
+
+    @Test
+    void aMemberThatLacksTheLowestLevelStopsNoNodeOnceThatLevelIsReached() throws CannotRun {
+        Membership old = THREE.withFeatureLevel(4);
+        ReportBuilder outdated = follower(2).with(old).supporting(4);
+
+        assertThat(next(follower(1).with(old), outdated, leader(3).with(old.withFeatureLevel(5))))
+                .isEqualTo(new Step.Run());
+    }
+
+    @Test
+    void belowTheLowestLevelANodeIsNotActiveAndNamesTheStepIfTheFormerReleaseLeads() {
+        Membership old = THREE.withFeatureLevel(1);
+        ReportBuilder self = follower(1).with(old);
+
+        assertThat(statusOf(self, leader(2).with(old).running("0.7.0")).waitingFor())
+                .contains("feature level 1", "\"ns upgrade finalize -n host-2:9876\"");
+        assertThat(statusOf(self, leader(2).with(old)).waitingFor()).contains("waiting for a leader to raise it");
+        assertThat(statusOf(self).isActiveMember()).isFalse();
+    }
+
+    private static LifecycleStatus statusOf(ReportBuilder self, ReportBuilder... others) {
+        return LifecycleStatus.running(self.hearing(others), List.of(), List.of(), Optional.empty());
     }
 
     @Test

@@ -151,17 +151,17 @@ class MemberCommandsTest {
 
     @Test
     void finalizingNamesTheMembersThatAreSilentOrBehind() {
-        assertRefused(leader(1).supporting(2).hearing(follower(2)), FINALIZE, "the members [n2, n3]");
+        assertRefused(leader(1).supporting(6).hearing(follower(2)), FINALIZE, "the members [n2, n3]");
     }
 
     @Test
     void finalizingRaisesTheLevelToWhatAllSupportAndIsThenDone() {
         Survey upgraded = leader(1)
-                .supporting(3)
-                .hearing(follower(2).supporting(2), follower(3).supporting(2));
+                .supporting(7)
+                .hearing(follower(2).supporting(6), follower(3).supporting(6));
 
         assertThat(execute(upgraded, FINALIZE).getResult()).isEqualTo(AdminResult.PENDING);
         assertThat(execute(healthy(THREE), FINALIZE).getResult()).isEqualTo(AdminResult.DONE);
-        assertThat(raft.changes).containsExactly(new ChangeMembership(THREE.withFeatureLevel(2)));
+        assertThat(raft.changes).containsExactly(new ChangeMembership(THREE.withFeatureLevel(6)));
     }
 }

@@ -48,4 +48,15 @@ class MembershipReconcilerTest {
         reconciler.reconcile(survey);
         assertThat(raft.changes).containsExactly(new ChangeMembership(before.with(voter(3))));
     }
+
+    @Test
+    void aLeaderRaisesAnOldFeatureLevelFirstAndOnlyToTheLowest() {
+        Membership old = THREE.with(voter(1).admitting(FORMER)).withFeatureLevel(1);
+
+        reconciler.reconcile(
+                leader(1).supporting(7).with(old).hearing(follower(2).supporting(7)));
+
+        assertThat(raft.changes)
+                .containsExactly(new ChangeMembership(old.withFeatureLevel(Membership.LOWEST_FEATURE_LEVEL)));
+    }
 }

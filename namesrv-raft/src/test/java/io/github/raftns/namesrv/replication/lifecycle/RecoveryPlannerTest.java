@@ -150,12 +150,12 @@ class RecoveryPlannerTest {
     @Test
     void aRecoveryKeepsTheLevelThoughItsSourceSupportsAHigherOne() {
         Survey survey = ReportBuilder.follower(1)
-                .supporting(3)
-                .with(ReportBuilder.THREE.withFeatureLevel(2))
+                .supporting(7)
+                .with(ReportBuilder.THREE.withFeatureLevel(6))
                 .hearing();
 
         Founding founding = new RecoveryPlanner(survey, List.of()).founding(ReportBuilder.HISTORY, new UUID(0, 9));
 
-        assertThat(founding.featureLevel()).isEqualTo(2);
+        assertThat(founding.featureLevel()).isEqualTo(6);
     }
 }

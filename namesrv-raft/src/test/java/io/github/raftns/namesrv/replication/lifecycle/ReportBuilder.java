@@ -28,7 +28,8 @@ final class ReportBuilder {
     static final History HISTORY = History.first(new UUID(0, 2));
 
     /** The established membership of the voters 1 to 3. */
-    static final Membership THREE = new Membership(5, 1, true, List.of(voter(1), voter(2), voter(3)));
+    static final Membership THREE =
+            new Membership(5, Membership.LOWEST_FEATURE_LEVEL, true, List.of(voter(1), voter(2), voter(3)));
 
     private final int number;
     private DiskState.Condition condition = DiskState.Condition.EMPTY;
@@ -39,7 +40,7 @@ final class ReportBuilder {
     private Optional<String> backup = Optional.empty();
     private Optional<Promise> promise = Optional.empty();
     private long lastIndex = 10;
-    private int level = 1;
+    private int level = Membership.LOWEST_FEATURE_LEVEL;
     private String release = "1.0";
     private String build = "original";
     private boolean leading;

@@ -11,13 +11,10 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.outcome.Outcome;
-import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
@@ -60,7 +57,7 @@ class PeerForwarderIT implements LeaderApi {
     private volatile CompletableFuture<Void> writeThreadsMayRun = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<Void> queryThreadsMayRun = CompletableFuture.completedFuture(null);
     private volatile Duration timeForEachReading = Duration.ZERO;
-    private int level = Membership.NEWEST_FEATURE_LEVEL;
+
     private PeerNetwork network;
     private PeerSender sender;
     private PeerForwarder forwarder;
@@ -87,14 +84,11 @@ class PeerForwarderIT implements LeaderApi {
                 new InetSocketAddress(
                         InetAddress.getLoopbackAddress(), other.raft().port()),
                 null);
-        network.attach(config.historyId(), FeatureGate.FIRST_LEVEL, this, this::answer, null);
+        network.attach(config.historyId(), this, this::answer, null);
         sender = network.newSender(TIMEOUT);
         forwarder = new PeerForwarder(
-                sender,
-                config,
-                new FeatureGate(() -> level),
-                Runnable::run,
-                new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, TIMEOUT));
+                sender, config, Runnable::run, new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, TIMEOUT));
+
         await().atMost(TIMEOUT).until(() -> sender.isConnected(other.raft()));
     }
 
@@ -192,21 +186,6 @@ class PeerForwarderIT implements LeaderApi {
     void aReplyFromAnotherNodeThanTheOneAskedIsIgnored() {
         assertThat(ask(member("third", other.raft().port()))).isEmpty();
         assertThat(ask(other)).contains(reply);
-    }
-
-    @Test
-    void noMessageAboveTheFeatureLevelIsSent() {
-        level = Membership.FIRST_FEATURE_LEVEL - 1;
-
-        assertThat(forward(other))
-                .isCompletedWithValueMatching(outcome -> outcome instanceof Outcome.Refused refused
-                        && refused.reason() == Refusal.FEATURE_LEVEL_TOO_LOW);
-        assertThat(forwarder.report(other, new HeartbeatReport(dead.id(), List.of(), List.of()), TIMEOUT))
-                .isCompletedWithValue(HeartbeatReportResult.NOT_ACCEPTED);
-        assertThat(ask(other)).isEmpty();
-        level++;
-        assertThat(ask(other)).contains(reply);
-        assertThat(received).hasValue(0);
     }
 
     @Override

@@ -1,11 +1,8 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.remoting.exception.CodecException;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.codec.OutcomeCodec;
 import io.github.raftns.namesrv.wire.PeerMessages;
@@ -18,29 +15,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares the messages between nodes with those that former releases wrote, which include the class names of the
+ * Compares the messages between nodes with those that the former release wrote, which include the class names of the
  * envelopes.
  */
-@ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22", "0.6.0, 5, 24", "0.7.0, 5, 24"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
-    private final int featureLevel;
-    private final int messages;
 
-    ReleasedMessagesTest(String release, int featureLevel, int messages) throws IOException {
-        this.featureLevel = featureLevel;
-        this.messages = messages;
-        try (InputStream file =
-                ReleasedMessagesTest.class.getResourceAsStream("/release-" + release + "/messages.properties")) {
+    ReleasedMessagesTest() throws IOException {
+        try (InputStream file = ReleasedMessagesTest.class.getResourceAsStream("/release-0.7.0/messages.properties")) {
             released.load(file);
         }
     }
@@ -50,11 +37,11 @@ class ReleasedMessagesTest {
         Map<String, String> written = SampleMessages.serialized();
         written.keySet().retainAll(released.stringPropertyNames());
 
-        assertThat(released).hasSize(messages).containsExactlyInAnyOrderEntriesOf(written);
+        assertThat(released).hasSize(24).containsExactlyInAnyOrderEntriesOf(written);
     }
 
     @Test
-    void theForwardedWritesOfAFormerReleaseAreRead() throws CodecException {
+    void theForwardedWritesOfTheFormerReleaseAreRead() throws CodecException {
         assertThat(((PeerRequest) read("write")).historyId()).isEqualTo(SampleMessages.HISTORY);
         assertThat(LeaderRequestCodec.decode(ByteBuffer.wrap(content("write")))).isEqualTo(SampleMessages.WRITE);
         assertThat(OutcomeCodec.decode(ByteBuffer.wrap(content("outcome")))).isEqualTo(SampleMessages.OUTCOME);
@@ -62,7 +49,7 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void theLivenessMessagesOfAFormerReleaseAreRead() throws CodecException {
+    void theLivenessMessagesOfTheFormerReleaseAreRead() throws CodecException {
         assertThat(HeartbeatReportCodec.decodeReport(content("report"))).isEqualTo(SampleMessages.REPORT);
         assertThat(HeartbeatReportCodec.decodeReply(content("report-result"))).isEqualTo(SampleMessages.REPORT_RESULT);
         assertThat(LivenessQueryCodec.decodeQuery(content("query"))).isEqualTo(SampleMessages.QUERY);
@@ -70,7 +57,7 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void theLifecycleCallsOfAFormerReleaseAreRead() throws CodecException, IOException {
+    void theLifecycleCallsOfTheFormerReleaseAreRead() throws CodecException, IOException {
         assertThat(HelloCodec.helloOf(LifecycleCall.parseFrom(content("hello")).getHello()))
                 .isEqualTo(SampleMessages.HELLO);
         assertThat(HelloCodec.replyOf(PeerMessages.Hello.parseFrom(content("hello-reply"))))
@@ -82,21 +69,16 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void theFailoverCallsOfAFormerReleaseAreRead() throws CodecException, IOException {
-        assumeTrue(featureLevel >= 2);
-
+    void theFailoverCallsOfTheFormerReleaseAreRead() throws CodecException, IOException {
         assertThat(FailoverCall.parseFrom(content("failover-request"))).isEqualTo(SampleMessages.FAILOVER_REQUEST);
         assertThat(FailoverAnswer.parseFrom(content("failover-reply"))).isEqualTo(SampleMessages.FAILOVER_REPLY);
         assertThat(FailoverCall.parseFrom(content("failover-query"))).isEqualTo(SampleMessages.FAILOVER_QUERY);
         assertThat(FailoverAnswer.parseFrom(content("failover-query-reply")))
                 .isEqualTo(SampleMessages.FAILOVER_QUERY_REPLY);
-        assertThat(((FeatureGated) read("failover-request")).requiredLevel()).isEqualTo(2);
     }
 
     @Test
-    void thePeriodTheBuildTheLagAndTheSendersOfAFormerReleaseAreRead() throws CodecException, IOException {
-        assumeTrue(featureLevel >= 3);
-
+    void thePeriodTheBuildTheLagAndTheSendersOfTheFormerReleaseAreRead() throws CodecException, IOException {
         assertThat(HeartbeatReportCodec.decodeReport(content("report-with-period")))
                 .isEqualTo(SampleMessages.REPORT_WITH_PERIOD);
         assertThat(HelloCodec.helloOf(
@@ -109,9 +91,7 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void theHistoryOfAReplicaIsReadAsAFormerReleaseWroteIt() throws CodecException, IOException {
-        assumeTrue(featureLevel >= 4);
-
+    void theHistoryOfAReplicaIsReadAsTheFormerReleaseWroteIt() throws CodecException, IOException {
         assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-shrunk-log")))
                 .isEqualTo(SampleMessages.REPLY_WITH_SHRUNK_LOG);
         assertThat(FailoverAnswer.parseFrom(content("failover-query-reply-with-history")))
@@ -119,39 +99,11 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void anUncountedCloseAndTheLostBytesOfAFormerReleaseAreRead() throws CodecException, IOException {
-        assumeTrue(featureLevel >= 5);
-
+    void anUncountedCloseAndTheLostBytesOfTheFormerReleaseAreRead() throws CodecException, IOException {
         assertThat(HeartbeatReportCodec.decodeReport(content("report-with-uncounted-close")))
                 .isEqualTo(SampleMessages.REPORT_WITH_UNCOUNTED_CLOSE);
         assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-lost-bytes")))
                 .isEqualTo(SampleMessages.REPLY_WITH_LOST_BYTES);
-    }
-
-    @Test
-    void aCloseThatDoesNotCountIsNotInTheFieldThatFormerReleasesRead() throws IOException {
-        HeartbeatReport report = SampleMessages.REPORT_WITH_UNCOUNTED_CLOSE;
-
-        byte[] bytes = HeartbeatReportCodec.encode(report);
-
-        assertThat(PeerMessages.HeartbeatReport.parseFrom(bytes).getDisconnectsList())
-                .isEmpty();
-        assertThat(HeartbeatReportCodec.decodeReport(bytes)).isEqualTo(report);
-    }
-
-    @Test
-    void messagesOtherThanFailoverNeedOnlyFeatureLevelOne() {
-        List<FeatureGated> messages = List.of(
-                SampleMessages.WRITE,
-                SampleMessages.OUTCOME,
-                SampleMessages.REPORT,
-                SampleMessages.REPORT_RESULT,
-                SampleMessages.QUERY,
-                SampleMessages.QUERY_REPLY,
-                SampleMessages.HELLO,
-                SampleMessages.HELLO_REPLY);
-
-        assertThat(messages).extracting(FeatureGated::requiredLevel).containsOnly(1);
     }
 
     private byte[] content(String name) throws CodecException {

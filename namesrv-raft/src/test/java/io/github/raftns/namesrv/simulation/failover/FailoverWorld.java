@@ -118,7 +118,7 @@ final class FailoverWorld extends ModelWorld {
         forgetProvenAddresses();
         log = new InMemoryLog();
         log.append(new ChangeMembership(
-                new Membership(1, FailoverGroup.FEATURE_LEVEL, true, Memberships.VARIED.members())));
+                new Membership(1, Membership.NEWEST_FEATURE_LEVEL, true, Memberships.VARIED.members())));
         rows.forEach(old -> log.append(new ChangeFailoverGroup(
                 new FailoverGroup(
                         old.name(), old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),

@@ -8,7 +8,6 @@ import io.github.raftns.namesrv.replication.lifecycle.NodeStorage;
 import io.github.raftns.namesrv.replication.lifecycle.Promise;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.util.Map;
@@ -139,7 +138,7 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
     public BackupSummary verify() {
         SafetyInvariants.Backup file = backup.orElseThrow();
         return new BackupSummary(
-                file.historyId() + "@" + file.state().index(), file.historyId(), Membership.FIRST_FEATURE_LEVEL);
+                file.historyId() + "@" + file.state().index(), file.historyId(), /* featureLevel= */ 1);
     }
 
     @Override

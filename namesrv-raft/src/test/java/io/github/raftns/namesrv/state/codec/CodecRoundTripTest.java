@@ -87,12 +87,11 @@ class CodecRoundTripTest {
     }
 
     @Example
-    void aPinnedTopicKeepsItsPinAndNeedsLevelTwo() {
+    void aPinnedTopicKeepsItsPin() {
         PutTopic pinned = new PutTopic(new TopicName("t"), new TreeMap<>(), true);
 
         assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(pinned)))
                         .command())
                 .isEqualTo(pinned);
-        assertThat(pinned.requiredLevel()).isEqualTo(2);
     }
 }

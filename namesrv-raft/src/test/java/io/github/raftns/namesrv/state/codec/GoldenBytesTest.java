@@ -56,7 +56,6 @@ class GoldenBytesTest {
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));
         assertThat(LeaderRequestCodec.decode(bytes(file))).isEqualTo(request);
-        assertThat(request.requiredLevel()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -74,28 +74,19 @@ public interface DifferenceContract {
 
     @Test
     default void randomInterleavingsEndAsWithWholeTables() {
-        playSeeds(Membership.NEWEST_FEATURE_LEVEL, FenceCause.MERELY_SILENT);
-    }
 
-    /** Below level 4, only a difference leaves out the topics of a silent master's slave, so no broker is silent here. */
-    @Test
-    default void randomInterleavingsEndAsWithWholeTablesAtTheFirstFeatureLevel() {
-        playSeeds(Membership.FIRST_FEATURE_LEVEL, FenceCause.SEEMS_GONE);
-    }
-
-    private void playSeeds(int featureLevel, FenceCause fenceCause) {
         AtomicInteger moved = new AtomicInteger();
         JqwikSession.run(() -> {
             for (long seed = 1; seed <= 400; seed++) {
-                moved.addAndGet(randomPlay(new Random(seed), featureLevel, fenceCause));
+                moved.addAndGet(randomPlay(new Random(seed)));
             }
         });
         assertThat(moved.get()).as("bases that had moved").isGreaterThan(500);
     }
 
-    private int randomPlay(Random random, int featureLevel, FenceCause fenceCause) {
+    private int randomPlay(Random random) {
         Twins twins = new Twins(differ());
-        twins.both(new ChangeMembership(Membership.NONE.withFeatureLevel(featureLevel)));
+        twins.both(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL)));
         List<Registration> registrations = SmallWorld.registrations().generator(1_000).stream(random)
                 .limit(12)
                 .map(Shrinkable::value)
@@ -121,8 +112,8 @@ public interface DifferenceContract {
                     twins.both(new DropTopics(
                             broker.key(), twins.base(broker.key()), List.of(new TopicName("t" + random.nextInt(4)))));
                 case 7 ->
-                    twins.both(
-                            new FenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1), fenceCause, step));
+                    twins.both(new FenceBroker(
+                            broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.MERELY_SILENT, step));
                 case 8 -> twins.both(new UnfenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1)));
                 default -> {
                     Optional<RegisterBroker> waiting = judged.remove(slot);

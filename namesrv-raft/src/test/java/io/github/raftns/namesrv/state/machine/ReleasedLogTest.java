@@ -37,19 +37,19 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20", "0.5.0, 4, 20", "0.6.0, 5, 21", "0.7.0, 5, 21"})
+@CsvSource({"0.2.0, 18", "0.3.0, 19", "0.4.0, 20", "0.5.0, 20", "0.6.0, 21", "0.7.0, 21"})
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final RouteChange ALL_UNORDERED =
             new RouteChange.KvPut(new KvKey(UnorderedTopics.NAMESPACE, "*"), new KvValue(""));
 
     private final List<Recorded> entries;
-    private final int featureLevel;
+
     private final int commands;
 
-    ReleasedLogTest(String release, int featureLevel, int commands) {
+    ReleasedLogTest(String release, int commands) {
         this.entries = read(release);
-        this.featureLevel = featureLevel;
+
         this.commands = commands;
     }
 
@@ -116,11 +116,10 @@ class ReleasedLogTest {
     }
 
     @Test
-    void everyEntryNeedsAtMostTheLevelOfTheReleaseAndIsStillWrittenAsTheReleaseWroteIt() {
+    void everyEntryIsStillWrittenAsTheReleaseWroteIt() {
         for (Recorded entry : entries) {
             CommandEntry content = entry.content();
 
-            assertThat(content.command().requiredLevel()).as("%s", content).isBetween(1, featureLevel);
             assertThat(HEX.formatHex(OriginCodec.append(CommandCodec.encode(content.command()), content.origin())))
                     .as("%s", content)
                     .isEqualTo(entry.hex());
