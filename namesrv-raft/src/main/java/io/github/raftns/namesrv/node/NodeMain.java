@@ -165,7 +165,6 @@ public final class NodeMain implements Callable<Integer> {
         config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
         config.errors().all().forEach(error -> System.err.println("mqnamesrv: error: " + error));
         config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
-        FormerDataDirectory.refusal(config).ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
     }
 
     /** Reads the host name from the kernel if possible, because the JDK fails for a name that does not resolve. */

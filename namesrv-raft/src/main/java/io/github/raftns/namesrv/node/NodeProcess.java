@@ -63,10 +63,6 @@ final class NodeProcess {
         if (unfitForFirstStart.isPresent() && !DataDirectory.holdsData(config.dataDirectory())) {
             throw new StartRefused(unfitForFirstStart.get());
         }
-        Optional<String> dataLeftBehind = FormerDataDirectory.refusal(config);
-        if (dataLeftBehind.isPresent()) {
-            throw new StartRefused(dataLeftBehind.get());
-        }
         try {
             DataDirectory.check(ConfiguredLimits.directory(config));
         } catch (DirectoryRefused refused) {

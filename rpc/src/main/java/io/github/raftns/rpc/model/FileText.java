@@ -49,7 +49,7 @@ public record FileText(String text, boolean unicode) {
     }
 
     /** Returns empty if the bytes are not valid in the encoding. */
-    public static Optional<String> strictly(byte[] bytes, Charset charset) {
+    private static Optional<String> strictly(byte[] bytes, Charset charset) {
         try {
             return Optional.of(
                     charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());

@@ -9,13 +9,11 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,7 +83,9 @@ public final class ConfigReader {
     }
 
     private NodeConfig config(Optional<Path> file) throws ConfigFault {
-        Properties formerReading = file.isPresent() ? addFile(file.get()) : new Properties();
+        if (file.isPresent()) {
+            addFile(file.get());
+        }
         checkEveryKey();
         String bindAddress = values.value(Settings.BIND_ADDRESS);
         int listenPort = values.value(Settings.LISTEN_PORT);
@@ -117,8 +117,6 @@ public final class ConfigReader {
                 bindAddress,
                 dataDirectory,
                 chosen.owner(),
-                new FormerReading(
-                        formerDataDirectory(formerReading, nodeId, chosen).orElse(dataDirectory), chosen.source()),
                 httpPort,
                 values.value(Settings.IDLE_CLOSE),
                 electionTimeout,
@@ -144,8 +142,8 @@ public final class ConfigReader {
                 values.errors());
     }
 
-    /** Adds the node's file to the sources, and returns its properties as raftns 0.1 would have read them. */
-    private Properties addFile(Path path) throws ConfigFault {
+    /** Adds the node's file to the sources. */
+    private void addFile(Path path) throws ConfigFault {
         PropertiesFile file = PropertiesFile.read(path, Settings.all());
         List<Assignment> lines = new ArrayList<>();
         String previousKey = "";
@@ -165,7 +163,6 @@ public final class ConfigReader {
             }
         }
         values.addFile(lines, Settings.all());
-        return file.formerReading();
     }
 
     /** Parses every key. The keys without effect share one warning, so that they do not drown out the others. */
@@ -232,20 +229,19 @@ public final class ConfigReader {
         return clusterId;
     }
 
-    /** @param source what chose the directory, by its path or by the node id in the default path */
-    private record ChosenDirectory(Path path, ValueSource source, Optional<DirectoryOwner> owner) {}
+    private record ChosenDirectory(Path path, Optional<DirectoryOwner> owner) {}
 
     private ChosenDirectory dataDirectory(NodeId nodeId, Optional<Path> file) throws ConfigFault {
         Optional<Path> explicit = values.optional(Settings.DATA_DIR);
         if (explicit.isPresent()) {
-            return new ChosenDirectory(explicit.get(), values.origin(Settings.DATA_DIR), Optional.empty());
+            return new ChosenDirectory(explicit.get(), Optional.empty());
         }
         String given = inputs.environment().getOrDefault(Overrides.DEFAULT_DATA_DIR, "");
         if (!given.isBlank()) {
             ValueSource variable = ValueSource.variable(Overrides.DEFAULT_DATA_DIR);
             Assignment assignment =
                     new Assignment(Settings.DATA_DIR.key(), given.strip(), ValueSource.derivedFrom(variable.text()));
-            return new ChosenDirectory(values.use(Settings.DATA_DIR, assignment), variable, Optional.empty());
+            return new ChosenDirectory(values.use(Settings.DATA_DIR, assignment), Optional.empty());
         }
         return chooseDefaultDirectory(nodeId, file);
     }
@@ -264,7 +260,7 @@ public final class ConfigReader {
                     + " belongs to a node with another listenPort; if that was this node, set raft.dataDir to it");
         }
         return new ChosenDirectory(
-                values.derived(Settings.DATA_DIR, path, "raft.nodeId"), nodeIdSource(), Optional.of(owner));
+                values.derived(Settings.DATA_DIR, path, "raft.nodeId"), Optional.of(owner));
     }
 
     /** Java writes the names of files in the locale's encoding, and RocksDB always in UTF-8. */
@@ -277,42 +273,8 @@ public final class ConfigReader {
         }
     }
 
-    private ValueSource nodeIdSource() throws ConfigFault {
-        ValueSource ofId = values.origin(Settings.NODE_ID);
-        return ofId.kind() == ValueSource.Kind.DEFAULT && values.value(Settings.NODE_ID_FROM_HOST_NAME)
-                ? values.origin(Settings.NODE_ID_FROM_HOST_NAME)
-                : ofId;
-    }
-
     private Path defaultDataDirectory(String nodeId) {
         return HomeDirectory.ofNameServer(inputs).resolve(HomeDirectory.DATA_PREFIX + nodeId);
-    }
-
-    /**
-     * Version 0.1.0 took the file's values literally, and ignored variables and system properties. It refused the option
-     * {@code -D}, so what that option sets has no other reading.
-     */
-    private Optional<Path> formerDataDirectory(Properties formerReading, NodeId nodeId, ChosenDirectory chosen) {
-        if (isOption(Settings.DATA_DIR)) {
-            return Optional.empty();
-        }
-        String directory = formerReading.getProperty(Settings.DATA_DIR.key(), "");
-        String id = isOption(Settings.NODE_ID) ? nodeId.value() : formerReading.getProperty(Settings.NODE_ID.key(), "");
-        try {
-            Path path = directory.isBlank()
-                    ? defaultDataDirectory(id.isBlank() ? Settings.NODE_ID.defaultText() : id.trim())
-                    : Path.of(directory.trim());
-            boolean wasConsidered = chosen.owner().isPresent() && path.equals(defaultDataDirectory(nodeId.value()));
-            return wasConsidered
-                    ? Optional.empty()
-                    : Optional.of(path.toAbsolutePath().normalize());
-        } catch (InvalidPathException refusedThen) {
-            return Optional.empty();
-        }
-    }
-
-    private boolean isOption(Setting<?> setting) {
-        return values.origin(setting).kind() == ValueSource.Kind.OPTION;
     }
 
     /** Sets the defaults of two stock keys that have no effect, because scripts look for them in the output. */

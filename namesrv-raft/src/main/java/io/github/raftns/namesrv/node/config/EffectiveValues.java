@@ -32,11 +32,6 @@ public final class EffectiveValues {
                 .toList();
     }
 
-    /** Returns where the data directory was set, or what it was derived from. */
-    public String dataDirectoryOrigin() {
-        return byKey.get(Settings.DATA_DIR.key()).origin().text();
-    }
-
     /** Returns the option, system property or variable that sets a key and so overrides the node's file. */
     Optional<String> override(String key) {
         return Optional.ofNullable(byKey.get(key)).map(Assignment::origin).flatMap(ValueSource::overrideOfFile);

@@ -22,7 +22,6 @@ import java.util.UUID;
  * @param members the nodes of {@code raft.peers}: they found a new cluster, and later serve only to find it
  * @param bindAddress where the remoting and HTTP ports listen
  * @param directoryOwner what to record in the data directory, if that is a default one
- * @param formerReading what raftns 0.1 would have taken from the same configuration
  * @param httpPort 0 means none
  * @param maxStaleness after this long without a leader, the node no longer trusts that it knows all topics
  * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
@@ -42,7 +41,6 @@ public record NodeConfig(
         String bindAddress,
         Path dataDirectory,
         Optional<DirectoryOwner> directoryOwner,
-        FormerReading formerReading,
         int httpPort,
         Duration idleClose,
         Duration electionTimeout,

@@ -37,13 +37,11 @@ final class PropertiesFile {
 
     private final Path path;
     private final Map<String, Setting<?>> known;
-    private final byte[] bytes;
     private final FileText content;
 
     private PropertiesFile(Path path, Map<String, Setting<?>> known, byte[] bytes) throws ConfigFault {
         this.path = path;
         this.known = known;
-        this.bytes = bytes;
         this.content = FileText.decode(bytes).orElseThrow(() -> fault("is not text; save it as UTF-8"));
     }
 
@@ -93,15 +91,6 @@ final class PropertiesFile {
             assignments.add(assignment(line, number));
         }
         return assignments;
-    }
-
-    /** Returns the file as raftns 0.1 read it: as plain properties, in UTF-8 if the bytes are valid UTF-8. */
-    Properties formerReading() {
-        try {
-            return load(FileText.strictly(bytes, StandardCharsets.UTF_8).orElse(content.text()));
-        } catch (IllegalArgumentException refusedThen) {
-            return new Properties();
-        }
     }
 
     private String withoutComment(String line) {
@@ -174,17 +163,13 @@ final class PropertiesFile {
     }
 
     private static String unescaped(String text) {
-        return load("key=" + text).getProperty("key");
-    }
-
-    private static Properties load(String text) {
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(text));
+            properties.load(new StringReader("key=" + text));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return properties;
+        return properties.getProperty("key");
     }
 
     private ConfigFault fault(String problem) {

@@ -96,16 +96,6 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         return !layout.content().isEmpty() || Files.exists(layout.staging()) || Files.exists(layout.setAside());
     }
 
-    /** Returns whether a directory has a readable identity of format 1, which raftns 0.1 wrote. */
-    public static boolean isFormatOne(Path path) {
-        Path identity = new Layout(path).identity();
-        try {
-            return Files.exists(identity) && DirectoryIdentity.read(identity).isFormatOne();
-        } catch (Damage | DirectoryRefused ofNoKnownFormat) {
-            return false;
-        }
-    }
-
     /**
      * Creates the directory if it is missing, locks it, and finishes a replacement that a crash interrupted. Call
      * {@link #inspect} next.
