@@ -71,39 +71,18 @@ public record ClientOptions(
         }
     }
 
-    /** Makes the options of a client without TLS and without a key. */
-    public ClientOptions(
-            String addresses,
-            AddressSource source,
-            Duration timeout,
-            Duration ageMax,
-            int callsMax,
-            long cacheBytesMax,
-            Executor callbacks,
-            List<ClusterListener> listeners) {
-        this(
-                addresses,
-                source,
-                timeout,
-                ageMax,
-                callsMax,
-                cacheBytesMax,
-                callbacks,
-                listeners,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     /** Returns the default options, with a timeout of 3 s for each call. */
     public static ClientOptions of(String addresses) {
-        return new ClientOptions(
-                addresses, null, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of());
+        return defaults(addresses, null);
     }
 
     /** Returns the defaults with a custom address source, which the client closes. */
     public static ClientOptions of(AddressSource source) {
-        return new ClientOptions(
-                "", source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of());
+        return defaults("", source);
+    }
+
+    private static ClientOptions defaults(String addresses, AddressSource source) {
+        return new ClientOptions(addresses, source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of(), Optional.empty(), Optional.empty());
     }
 
     public ClientOptions withTimeout(Duration other) {

@@ -27,11 +27,6 @@ public record ClusterView(
         Objects.requireNonNull(historyId, "historyId");
     }
 
-    /** Describes a cluster whose history has the cluster's own id. */
-    public ClusterView(String id, Term term, Optional<Member> leader, List<Member> members, List<NodeView> nodes) {
-        this(id, term, leader, members, nodes, id);
-    }
-
     /** How many entries the node was behind the furthest one when each of them answered last. */
     public long lag(NodeView node) {
         long furthest = nodes.stream()

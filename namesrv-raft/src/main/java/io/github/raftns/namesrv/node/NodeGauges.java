@@ -116,7 +116,6 @@ final class NodeGauges {
                 "raftns.leader.age.seconds",
                 "Time since this node last exchanged messages with a leader and was caught up; -1 if never",
                 () -> secondsOrNever(parts.leaderAge.millis()));
-        metrics.gauge("raftns.leader.age.millis", deprecatedFor("raftns_leader_age_seconds"), parts.leaderAge::millis);
         metrics.gauge(
                 "raftns.snapshot.index",
                 "Last index in the latest snapshot taken since the start; 0 if none",
@@ -129,10 +128,6 @@ final class NodeGauges {
                 "raftns.snapshot.duration.seconds",
                 "Time that the latest snapshot took",
                 () -> replication.takenSnapshot().took().toNanos() / 1e9);
-        metrics.gauge(
-                "raftns.snapshot.millis",
-                deprecatedFor("raftns_snapshot_duration_seconds"),
-                () -> replication.takenSnapshot().took().toMillis());
     }
 
     private static void registerState(NodeMetrics metrics, RouteViewHolder views, NodeConfig config) {
@@ -259,10 +254,6 @@ final class NodeGauges {
                 "raftns.tls.certificate.expiry.timestamp.seconds",
                 "Expiry of the TLS certificate in Unix seconds; 0 while there is none",
                 certificateExpiry);
-        metrics.gauge(
-                "raftns.tls.certificate.until",
-                deprecatedFor("raftns_tls_certificate_expiry_timestamp_seconds"),
-                certificateExpiry);
     }
 
     private static void registerSecurity(NodeMetrics metrics, MetricsRegistry registry, NodeSecurity security) {
@@ -309,10 +300,6 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.registrations.in.flight",
                 "Registrations queued or in progress in the leader's write path",
-                parts.core.proposals()::inFlight);
-        metrics.gauge(
-                "raftns.desk.registrations",
-                deprecatedFor("raftns_registrations_in_flight"),
                 parts.core.proposals()::inFlight);
     }
 
@@ -367,9 +354,5 @@ final class NodeGauges {
 
     private static double secondsOrNever(long ageMillis) {
         return ageMillis < 0 ? -1 : ageMillis / 1e3;
-    }
-
-    private static String deprecatedFor(String replacement) {
-        return "Deprecated: use " + replacement;
     }
 }

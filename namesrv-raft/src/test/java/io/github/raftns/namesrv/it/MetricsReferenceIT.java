@@ -38,8 +38,6 @@ class MetricsReferenceIT {
             "raftns_request_duration_seconds", "**Requests**",
             "raftns_jraft_operation_duration_seconds", "**JRaft's operations**");
 
-    private static final String DEPRECATED = "### Deprecated metrics";
-
     /** The labels whose values depend on the installation. */
     private static final Set<String> OPEN_LABELS = Set.of("broker", "build", "follower", "role", "version");
 
@@ -105,10 +103,8 @@ class MetricsReferenceIT {
     }
 
     @Test
-    void rulesAndDashboardNameOnlyExportedMetricsAndLabelsAndNoDeprecatedOne() throws IOException {
-        Map<String, Map<String, Set<String>>> current = new TreeMap<>(EXPORTED);
-        ReferencePage.read("metrics.md").section(DEPRECATED).rows().forEach(row -> current.remove(name(row)));
-        QueryNames names = new QueryNames(current);
+    void rulesAndDashboardNameOnlyExportedMetricsAndLabels() throws IOException {
+        QueryNames names = new QueryNames(EXPORTED);
 
         for (List<Query> queries : List.of(MonitoringFiles.alerts(), MonitoringFiles.dashboard())) {
             assertThat(queries)
@@ -150,7 +146,7 @@ class MetricsReferenceIT {
 
     private static List<List<String>> rows() throws IOException {
         ReferencePage page = ReferencePage.read("metrics.md");
-        return Stream.of("## Node metrics", "### Latency", "### JRaft", DEPRECATED)
+        return Stream.of("## Node metrics", "### Latency", "### JRaft")
                 .flatMap(heading -> page.section(heading).rows().stream())
                 .toList();
     }

@@ -19,14 +19,9 @@ public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark 
         }
     }
 
-    /** Creates a topic with the mark FIFO if {@code fifo} is true, and otherwise with none. */
-    public ReportedTopic(TopicConfig config, TopicMapping mapping, boolean fifo) {
-        this(config, mapping, fifo ? OrderMark.FIFO : null);
-    }
-
     /** Creates a topic without a mark. */
     public ReportedTopic(TopicConfig config, TopicMapping mapping) {
-        this(config, mapping, false);
+        this(config, mapping, null);
     }
 
     /** Creates a topic that is not static, and so has no mapping. */
@@ -41,11 +36,6 @@ public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark 
 
     public ReportedTopic withMapping(TopicMapping other) {
         return new ReportedTopic(config, other, mark);
-    }
-
-    /** Returns whether it has the attribute {@code message.type=FIFO}. */
-    public boolean fifo() {
-        return mark == OrderMark.FIFO;
     }
 
     public TopicName name() {

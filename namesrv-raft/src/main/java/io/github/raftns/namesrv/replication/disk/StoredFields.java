@@ -134,9 +134,6 @@ final class StoredFields {
             if (topic.mapping() != null) {
                 fields.put("mapping", fieldsOf(messageOf(topic.mapping())));
             }
-            if (topic.fifo()) {
-                fields.put("fifo", true); // scripts for 0.5.0 read this field
-            }
             if (topic.mark() != null) {
                 fields.put("orderMark", topic.mark().name());
             }

@@ -114,8 +114,7 @@ class OverridesTest {
                 .variable("RAFTNS_RAFT_HTTP_PORT", "tcp://127.0.0.1:80")
                 .variable("RAFTNS_SERVICE_HOST", "127.0.0.1")
                 .variable("RAFTNS_SERVICE_PORT_REMOTING", "9876")
-                .variable("RAFTNS_HTTP_PORT_29876_TCP_PROTO", "tcp")
-                .variable("RAFTNS_RECORD_CLASSES", "never");
+                .variable("RAFTNS_HTTP_PORT_29876_TCP_PROTO", "tcp");
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("raftns.basedir"), "bin"))) {
             for (Path script : files.filter(Files::isRegularFile).toList()) {
                 Pattern.compile("\\$\\{?(RAFTNS_[A-Z_]+)")
