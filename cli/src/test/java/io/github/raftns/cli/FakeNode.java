@@ -136,7 +136,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         server = RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port), this, ServerLimits.defaults(), loops);
         status = NodeStatus.newBuilder()
-                .setClusterId("cluster-a")
+                .setConfiguredClusterId("cluster-a")
+                .setClusterId("h1")
                 .setNodeId(id)
                 .setRemotingAddress(address())
                 .setRole("FOLLOWER")
@@ -145,6 +146,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                 .setLeaderAgeMillis(12)
                 .setProcessId(ProcessHandle.current().pid())
                 .setVersion("test")
+                .setControllerPort(0)
                 .build();
         apply(10, "0123456789abcdef0123456789abcdef");
     }

@@ -49,7 +49,7 @@ final class FakeNodeMain {
 
         FakeNode node = new FakeNode(id, Integer.parseInt(properties.getProperty("listenPort")));
         NodeStatus.Builder status = node.status.toBuilder()
-                .setClusterId(properties.getProperty("raft.clusterId"))
+                .setConfiguredClusterId(properties.getProperty("raft.clusterId"))
                 .setRole(id.equals("1") ? "LEADER" : "FOLLOWER");
         for (String peer : properties.getProperty("raft.peers").split(",", -1)) {
             String[] parts = peer.split("[=:]", -1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks what {@code ns} shows of failover groups. The nodes are those of 0.3.0 unless they name a controller port. */
+/** Checks what {@code ns} shows of failover groups. */
 class NsFailoverIT {
     @RegisterExtension
     final FakeCluster cluster = new FakeCluster();
@@ -80,18 +80,9 @@ class NsFailoverIT {
             assertThat(ns.code()).isZero();
             assertThat(ns.err()).contains("warning: failover is on at node 1, but off at nodes 2, 3");
         }
+        assertThat(ns("status", "--json").out()).contains("\"controllerPort\":9926", "\"controllerPort\":0");
         assertThat(ns("status").out()).containsPattern("CONTROLLER\n.* 9926\n.* off\n");
         assertThat(ns("failover", "status").out()).contains("the controller ports are 127.0.0.1:9926");
-    }
-
-    @Test
-    void aNodeOfAnOlderReleaseIsNotSaidToHaveFailoverOff() {
-        assertThat(ns("failover", "status").out()).contains("or failover is off, which nodes before 0.4.0 do not tell");
-        controllerPorts(9926);
-
-        assertThat(ns("status").err()).isEmpty();
-        assertThat(ns("failover", "status").err()).isEmpty();
-        assertThat(ns("status", "--json").out()).contains("\"controllerPort\":9926", "\"controllerPort\":null");
     }
 
     @Test
@@ -129,8 +120,9 @@ class NsFailoverIT {
     }
 
     @Test
-    void aDeadMasterFailsTheStatusAlsoAtALeaderOfAnOlderRelease() {
-        group.getReplicasBuilder(1).setAlive(false);
+    void aDeadMasterFailsTheStatus() {
+        controllerPorts(9926, 9927, 9928);
+        group.setLacksMaster(true).getReplicasBuilder(1).setAlive(false);
         publish();
 
         Ns ns = ns("failover", "status");

@@ -205,7 +205,7 @@ class NsStatusIT {
     @Test
     void nodesOfDifferentClustersAreAFinding() {
         cluster.node(2).status =
-                cluster.node(2).status.toBuilder().setClusterId("cluster-b").build();
+                cluster.node(2).status.toBuilder().setConfiguredClusterId("cluster-b").build();
 
         Ns ns = Ns.ask(cluster.all(), "status");
 
@@ -231,10 +231,6 @@ class NsStatusIT {
 
     @Test
     void jsonShowsTheConfiguredClusterIdAndTheHistory() {
-        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
-                .contains("\"clusterId\":\"cluster-a\",\"historyId\":null");
-        cluster.all().forEach(node -> joinHistory(node, "h1"));
-
         Ns ns = Ns.ask(cluster.all(), "status", "--json");
 
         assertThat(ns.code()).isZero();
@@ -243,8 +239,7 @@ class NsStatusIT {
 
     @Test
     void nodesOfDifferentHistoriesAreAFinding() {
-        cluster.all().forEach(node -> joinHistory(node, "h1"));
-        joinHistory(cluster.node(3), "h2");
+        cluster.node(3).status = cluster.node(3).status.toBuilder().setClusterId("h2").build();
 
         Ns ns = Ns.ask(cluster.all(), "status");
 
@@ -280,12 +275,5 @@ class NsStatusIT {
         assertThat(ns.code()).isZero();
         assertThat(ns.err()).hasLineCount(1).contains("2 of 5 brokers fenced", "run: ns brokers");
         assertThat(ns.out()).contains("\"fencedBrokers\":2");
-    }
-
-    private static void joinHistory(FakeNode node, String history) {
-        node.status = node.status.toBuilder()
-                .setConfiguredClusterId("cluster-a")
-                .setClusterId(history)
-                .build();
     }
 }

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps one node informed of some facts about the application. A node keeps a report for as long as its connection
- * lasts, so one is sent only when it or the connection changes. It is sent as ext-fields of a {@link ServerCheck}, which
- * older nodes ignore.
+ * lasts, so one is sent only when it or the connection changes. It is sent as ext-fields of a {@link ServerCheck}.
  */
 final class NodeReport {
     private final Map<String, String> none;

@@ -6,38 +6,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reports which nodes have broker failover turned on. Nodes of releases before 0.4.0 do not report it. */
+/** Reports which nodes have broker failover turned on. */
 public final class ControllerPorts {
     private static final String HOW_TO_TURN_ON = "set enableControllerInNamesrv=true and raft.controllerPort";
 
     private final List<NodeStatus> on;
     private final List<NodeStatus> off;
-    private final boolean allSay;
 
     public ControllerPorts(Survey survey) {
-        List<NodeStatus> saying = survey.present().stream()
+        List<NodeStatus> nodes = survey.present().stream()
                 .map(Survey.Present::status)
-                .filter(NodeStatus::hasControllerPort)
                 .toList();
-        on = saying.stream().filter(node -> node.getControllerPort() != 0).toList();
-        off = saying.stream().filter(node -> node.getControllerPort() == 0).toList();
-        allSay = saying.size() == survey.present().size();
+        on = nodes.stream().filter(node -> node.getControllerPort() != 0).toList();
+        off = nodes.stream().filter(node -> node.getControllerPort() == 0).toList();
     }
 
     public boolean isOnAnywhere() {
         return !on.isEmpty();
     }
 
-    boolean isOff() {
-        return allSay && on.isEmpty();
-    }
-
     /** Returns a warning if failover is off, or on at only some nodes. */
     public Optional<String> warning() {
-        if (isOff()) {
+        if (on.isEmpty()) {
             return Optional.of("failover is off; to turn it on, " + HOW_TO_TURN_ON + " at every node");
         }
-        return on.isEmpty() || off.isEmpty()
+        return off.isEmpty()
                 ? Optional.empty()
                 : Optional.of("failover is on at " + named(on) + ", but off at " + named(off) + "; " + HOW_TO_TURN_ON
                         + " there too");
@@ -47,7 +40,7 @@ public final class ControllerPorts {
     public String whyNoGroups() {
         String none = "no broker in controller mode has joined";
         if (on.isEmpty()) {
-            return allSay ? none : none + ", or failover is off, which nodes before 0.4.0 do not tell";
+            return none;
         }
         return none + "; the controller ports are "
                 + on.stream().map(ControllerPorts::address).collect(Collectors.joining(";"));
@@ -55,9 +48,6 @@ public final class ControllerPorts {
 
     /** Returns the cell of a node in the table of {@code ns status}. */
     public static String text(NodeStatus node) {
-        if (!node.hasControllerPort()) {
-            return "";
-        }
         return node.getControllerPort() == 0 ? "off" : Integer.toString(node.getControllerPort());
     }
 

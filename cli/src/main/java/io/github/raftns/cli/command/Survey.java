@@ -38,14 +38,14 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
             return status.getNodeId();
         }
 
-        /** Returns {@code raft.clusterId}. A release without histories sends it as {@code cluster_id}. */
+        /** Returns {@code raft.clusterId}. */
         public String clusterId() {
-            return status.getConfiguredClusterId().isEmpty() ? status.getClusterId() : status.getConfiguredClusterId();
+            return status.getConfiguredClusterId();
         }
 
-        /** Returns the id of the node's history, or "" if its release has no histories. */
+        /** Returns the id of the node's history. */
         public String historyId() {
-            return status.getConfiguredClusterId().isEmpty() ? "" : status.getClusterId();
+            return status.getClusterId();
         }
 
         public boolean learner() {
@@ -284,7 +284,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
             return Optional.empty();
         }
         List<String> histories = new ArrayList<>();
-        nodesByHistory.forEach((history, ids) -> histories.add((history.isEmpty() ? "an older release" : history)
+        nodesByHistory.forEach((history, ids) -> histories.add(history
                 + (ids.size() == 1 ? " on node " : " on nodes ")
                 + String.join(", ", ids)));
         return Optional.of("the nodes belong to different histories and do not share their state: "

@@ -107,7 +107,7 @@ public final class NodeConnection implements AutoCloseable {
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
     }
 
-    /** Returns the lost brokers and routes. A node of release 0.6.0 or earlier reports none. */
+    /** Returns the lost brokers and routes. */
     public CompletableFuture<Losses> losses() {
         StatusRequest request = StatusRequest.newBuilder().setOnlyLosses(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser())

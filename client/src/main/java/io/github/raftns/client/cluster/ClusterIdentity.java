@@ -11,10 +11,8 @@ import io.github.raftns.rpc.wire.NodeStatus;
 record ClusterIdentity(String clusterId, String historyId) {
     static final ClusterIdentity UNKNOWN = new ClusterIdentity("", "");
 
-    /** A node of data format 1 reports one id, which serves as both. */
     static ClusterIdentity of(NodeStatus status) {
-        String configured = status.getConfiguredClusterId();
-        return new ClusterIdentity(configured.isEmpty() ? status.getClusterId() : configured, status.getClusterId());
+        return new ClusterIdentity(status.getConfiguredClusterId(), status.getClusterId());
     }
 
     /** Returns whether the node runs the same cluster in a later history, which started from the state of this one. */

@@ -193,7 +193,7 @@ final class RegistrationScheduler {
             failed(
                     step,
                     refused(
-                            "without an epoch: another broker has taken this one's place, or the node is of an older release",
+                            "without an epoch: another broker has taken this one's place",
                             reply),
                     true,
                     now);

@@ -43,7 +43,7 @@ public final class ScriptedNode {
 
     /** The history id. */
     public volatile String clusterId = "cluster-a";
-    /** Empty, as from a node of data format 1, unless a test sets it. */
+    /** The value of {@code raft.clusterId}. If it is empty, the node reports its history id in its place. */
     public volatile String configuredClusterId = "";
 
     public volatile List<String> ancestors = List.of();
@@ -148,7 +148,7 @@ public final class ScriptedNode {
     private NodeStatus status() {
         NodeStatus.Builder status = NodeStatus.newBuilder()
                 .setClusterId(clusterId)
-                .setConfiguredClusterId(configuredClusterId)
+                .setConfiguredClusterId(configuredClusterId.isEmpty() ? clusterId : configuredClusterId)
                 .addAllAncestorIds(ancestors)
                 .setNodeId(id)
                 .setRemotingAddress(address.toString())

@@ -29,7 +29,7 @@ final class NodeProcess {
 
     /**
      * The systemd unit sets this variable to the exit code of a removed node, so that it can retry all other refusals. The
-     * name does not start with {@code RAFTNS_}, because a former release under the same unit would warn of it.
+     * name does not start with {@code RAFTNS_}, because a node warns of such a variable if it sets no key.
      */
     private static final String REMOVED_EXIT_CODE = "REMOVED_NODE_EXIT_CODE";
 

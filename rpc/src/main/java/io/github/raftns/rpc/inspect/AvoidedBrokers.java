@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 
 /** Adds up which brokers the agents at all nodes avoid, and words that for {@code ns} and the console. */
 public final class AvoidedBrokers {
-    /** The smallest query that gives the sums. An older node ignores {@code withoutGroups} and returns one group. */
+    /** The smallest query that gives the sums. */
     public static final ClientQuery QUERY =
-            ClientQuery.newBuilder().setWithoutGroups(true).setLimit(1).build();
+            ClientQuery.newBuilder().setWithoutGroups(true).build();
 
     private AvoidedBrokers() {}
 

@@ -76,9 +76,6 @@ public final class ConfigCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CliFailure {
             String value = parent.read().get(setting);
-            if (value == null) {
-                throw new CliFailure("the nodes do not know " + setting.key() + "; upgrade them first");
-            }
             parent.print(setting, value, value);
             return 0;
         }
@@ -138,7 +135,6 @@ public final class ConfigCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Leaves out the settings that nodes of an older release lack. */
     private Map<ClusterSetting, String> read() throws CliFailure {
         try (Nodes nodes = ns.connect()) {
             Survey survey = Survey.take(nodes, ns.addresses());
@@ -146,9 +142,9 @@ public final class ConfigCommand implements Callable<Integer> {
             FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "the values may be out of date");
             Map<String, String> all = PropertiesBody.decode(answer.value().buffer());
             Map<ClusterSetting, String> values = new EnumMap<>(ClusterSetting.class);
-            Stream.of(ClusterSetting.values())
-                    .filter(setting -> all.containsKey(setting.key()))
-                    .forEach(setting -> values.put(setting, all.get(setting.key())));
+            for (ClusterSetting setting : ClusterSetting.values()) {
+                values.put(setting, all.get(setting.key()));
+            }
             return values;
         } catch (BodyException unreadable) {
             throw new CliFailure("the node's configuration cannot be read: " + unreadable.getMessage());

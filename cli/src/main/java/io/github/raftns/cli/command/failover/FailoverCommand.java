@@ -119,25 +119,12 @@ public final class FailoverCommand {
         }
 
         private static List<FailoverStatus> list(FailoverCaller caller, ControllerPorts ports) throws CliFailure {
-            List<FailoverStatus> groups;
             try {
-                groups = caller.list();
+                return caller.list();
             } catch (CliFailure failure) {
                 ports.warning().ifPresent(warning -> caller.note("warning: " + warning));
                 throw failure;
             }
-            boolean olderLeader = caller.survey()
-                    .leader()
-                    .filter(leader -> !leader.status().hasControllerPort())
-                    .isPresent();
-            return olderLeader ? groups.stream().map(Status::withLacksMaster).toList() : groups;
-        }
-
-        /** Fills in the field that a leader of 0.3.0 does not send. */
-        private static FailoverStatus withLacksMaster(FailoverStatus group) {
-            return group.toBuilder()
-                    .setLacksMaster(!new GroupHealth(group, Map.of()).isMasterAlive())
-                    .build();
         }
     }
 

@@ -224,7 +224,7 @@ public final class StatusCommand implements Callable<Integer> {
             json.writeStringProperty("address", node.address().toString());
             json.writeBooleanProperty("reachable", true);
             json.writeStringProperty("clusterId", node.clusterId());
-            Json.textOrNull(json, "historyId", node.historyId());
+            json.writeStringProperty("historyId", node.historyId());
             json.writeNumberProperty("processId", status.getProcessId());
             json.writeStringProperty("version", status.getVersion());
             json.writeStringProperty("role", status.getRole());
@@ -246,11 +246,7 @@ public final class StatusCommand implements Callable<Integer> {
             json.writeStringProperty("accessMode", accessMode(status));
             Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
             json.writeStringProperty("raftTlsMode", raftTlsMode(status));
-            if (status.hasControllerPort()) {
-                json.writeNumberProperty("controllerPort", status.getControllerPort());
-            } else {
-                json.writeNullProperty("controllerPort");
-            }
+            json.writeNumberProperty("controllerPort", status.getControllerPort());
             Json.texts(json, "groupProblems", status.getGroupProblemsList());
             Json.texts(json, "groupWarnings", status.getGroupWarningsList());
             json.writeNumberProperty("outerPort", status.getOuterPort());

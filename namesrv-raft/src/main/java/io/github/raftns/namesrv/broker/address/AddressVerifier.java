@@ -26,7 +26,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,8 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies that brokers are still at their stored addresses: each was heard from there within its lease, and no other
  * broker since. A broker may talk to only some nodes, so the members are asked about what this node has not heard.
- * Members of an earlier release cannot tell. Until they are upgraded, a stored address is trusted, as they trust it,
- * unless another broker was heard from it. Any thread; never blocks.
+ * Any thread; never blocks.
  */
 public final class AddressVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(AddressVerifier.class);
@@ -139,14 +137,11 @@ public final class AddressVerifier {
     /** Returns the verified ones among these addresses. The members are asked only if this node cannot verify all. */
     public CompletionStage<Set<BrokerAddress>> verify(
             RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
-        AtomicBoolean membersCannotTell = new AtomicBoolean(view.featureLevel() < FailoverGroup.FEATURE_LEVEL
-                && !ports.otherMembers().get().isEmpty());
         Supplier<Set<BrokerAddress>> verified = () -> addresses.stream()
-                .filter(address ->
-                        membersCannotTell.get() ? !isTaken(view, name, address) : isVerified(view, name, address))
+                .filter(address -> isVerified(view, name, address))
                 .collect(Collectors.toSet());
         Set<BrokerAddress> known = verified.get();
-        if (known.containsAll(addresses) || membersCannotTell.get() || !free.tryAcquire()) {
+        if (known.containsAll(addresses) || !free.tryAcquire()) {
             return CompletableFuture.completedStage(known);
         }
         CompletableFuture<Void> enough = new CompletableFuture<>();
@@ -154,7 +149,6 @@ public final class AddressVerifier {
                 .addAllAddresses(addresses.stream().map(BrokerAddress::value).toList())
                 .build();
         askMembers(query, (member, answer) -> {
-                    membersCannotTell.compareAndSet(false, !answer.getKnowsSenders());
                     if (verified.get().containsAll(addresses)) {
                         enough.complete(null); // a member that hangs then delays nothing
                     }

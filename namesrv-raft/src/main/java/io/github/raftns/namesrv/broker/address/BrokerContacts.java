@@ -24,8 +24,7 @@ import java.util.function.Supplier;
  *
  * <p>It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  *
- * <p>A node that has not heard a broker asks the members, since a broker may talk to only some nodes. At feature level
- * 1, or beside 0.3.0, they cannot tell. A stored address is then trusted unless another broker was heard from it.
+ * <p>A node that has not heard a broker asks the members, since a broker may talk to only some nodes.
  */
 public final class BrokerContacts {
     /**

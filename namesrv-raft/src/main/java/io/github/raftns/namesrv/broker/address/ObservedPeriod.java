@@ -8,7 +8,7 @@ import java.time.Duration;
  * extra registrations and so shorter gaps.
  *
  * <p>Each node reports the period with a close, so a new leader knows it too. The default period applies until the node
- * has seen a full one, and if the node or the leader runs a release before 0.4.0.
+ * has seen a full one.
  *
  * @param endedNanos when that gap ended
  */

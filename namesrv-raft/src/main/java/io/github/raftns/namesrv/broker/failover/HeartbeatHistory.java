@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * <p>Brokers announce a heartbeat timeout and no interval, so the nodes observe the gaps between heartbeats.
  *
- * @param gapMillis the longest recent time between two heartbeats; 0 from a node of an earlier release
+ * @param gapMillis the longest recent time between two heartbeats
  * @param logHasGrown whether the commit log has grown on this connection, which it cannot without a role
  * @param idleUnregisteredMillis for how long its log has kept its length since the master unregistered
  */

@@ -23,12 +23,11 @@ record ReplicaContact(
     private static final long SAME_HEARTBEAT_MILLIS = 500;
 
     static ReplicaContact of(FailoverAnswer.Heard heard) {
-        long closedMillis = heard.hasDisconnectedMillis() ? heard.getDisconnectedMillis() : heard.getAgeMillis();
         return new ReplicaContact(
                 heard.getHeartbeat(),
                 heard.getAgeMillis(),
                 heard.getSteadyMillis(),
-                heard.getDisconnected() ? OptionalLong.of(closedMillis) : OptionalLong.empty(),
+                heard.getDisconnected() ? OptionalLong.of(heard.getDisconnectedMillis()) : OptionalLong.empty(),
                 new HeartbeatHistory(heard.getGapMillis(), heard.getLogHasGrown(), heard.getIdleUnregisteredMillis()),
                 new ReachedOffset(
                         heard.getReachedInEpoch(), heard.getReachedOffset(), heard.getTruncatedFromOffset(), 0));

@@ -22,7 +22,7 @@ final class NativeTable {
     /** Adds a part that the view contains. If the table is now whole, returns the stored topics that it lacks. */
     Optional<TopicSet> add(RouteView view, Registration registration, Extensions extensions) {
         TopicTable part = registration.table();
-        // An older client sends no topic count. It creates a registration with its whole table, or with no topic.
+        // The topic count is optional in the first part, which then has the whole table or no topic.
         if (extensions.topics() == null
                 && (extensions.epoch() != null || part.topics().isEmpty())) {
             return Optional.empty();

@@ -119,7 +119,7 @@ public final class QueryDataVersionHandler {
             return true;
         }
         if (context.header().extended()) {
-            // An older client does not say how many topics it holds, and would be asked for ever.
+            // The topic count is optional. Without it no table counts as whole, so the broker would be asked for ever.
             return broker.id().isMaster()
                     && group.row().hasFormerTopics()
                     && context.header().extensions().topics() != null;

@@ -27,8 +27,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
  * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
  *
- * <p>No offer is made for a registered broker if the leader must confirm the registration, or under
- * {@code deleteTopicWithBrokerRegistration}.
+ * <p>No offer is made for a registered broker if the leader must confirm the registration.
  */
 public final class TableOffers {
     /** A registered broker's table gets a second to reach the leader, and another to be stored. */
@@ -87,7 +86,7 @@ public final class TableOffers {
      *   <li>The connection is new, so the broker may be a new process.
      *   <li>The request has waited in this node's queue, so the leader has handled its copy long ago.
      *   <li>The broker's previous report has failed here, so the leader may see this one as a mere repeat.
-     *   <li>The previous table omitted stored topics, or {@link #mustCompareHere} applies.
+     *   <li>The previous table omitted stored topics.
      *   <li>The broker has skipped topics, and only a parsed table can clear that record.
      * </ul>
      */
@@ -97,17 +96,7 @@ public final class TableOffers {
                 && !pending.entry().waited()
                 && pending.reconciler().hasRecorded(pending.number() - 1)
                 && !pending.reconciler().lastTableOmittedTopics()
-                && !mustCompareHere(ports.views().view(), pending.broker())
                 && ports.skippedTopics().of(replica).isEmpty();
-    }
-
-    /**
-     * Returns whether this node must compare the table itself, because the topics that it omits may have to be deleted.
-     * A leader of release 0.2.0 answers "stored" even for a table that omits topics.
-     */
-    private static boolean mustCompareHere(RouteView view, BrokerIdentity broker) {
-        GroupView group = view.group(broker.name());
-        return group == null || group.row().hasFormerTopics() || TopicReconciler.deletesOmitted(view);
     }
 
     private CompletionStage<Void> send(PendingRegistration pending, LeaderRequest.Offer offer, Duration timeout) {
@@ -192,7 +181,7 @@ public final class TableOffers {
         RouteView view = pending.context().refreshView();
         BrokerIdentity broker = pending.broker();
         LogIndex revision = RegistrationDifference.revision(view, broker.name());
-        if (view.replica(broker.key()) == null || revision.compareTo(storedAt) > 0 || mustCompareHere(view, broker)) {
+        if (view.replica(broker.key()) == null || revision.compareTo(storedAt) > 0) {
             return false;
         }
         pending.reconciler().recordOffered(view, pending);

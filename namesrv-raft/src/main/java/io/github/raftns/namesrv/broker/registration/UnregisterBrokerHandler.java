@@ -187,11 +187,7 @@ public final class UnregisterBrokerHandler {
             RequestContext context, BrokerIdentity broker, Epoch epoch, long sinceNanos) {
         Optional<ReplicaRecord> replica =
                 replica(context, broker).filter(found -> found.epoch().equals(epoch));
-        // A native broker of an earlier release sends no timestamp, so the stored one names its registration.
-        Long timestamp = replica.filter(found -> context.header().extended())
-                .map(found -> found.dataVersion().timestamp())
-                .orElse(null);
-        UnregisterBroker command = new UnregisterBroker(broker, epoch, true, timestamp);
+        UnregisterBroker command = new UnregisterBroker(broker, epoch, true, null);
         boolean done = replica.isEmpty()
                 && (context.namedEpoch() != null
                         || FinalOutcomes.find(context.view(), command).isPresent());

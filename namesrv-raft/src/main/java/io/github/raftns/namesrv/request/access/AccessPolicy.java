@@ -32,7 +32,7 @@ public record AccessPolicy(
     public static final AccessPolicy NONE = new AccessPolicy(
             AccessMode.OFF, Role.ADMIN, new TreeMap<>(), new TreeMap<>(), Optional.empty(), Optional.empty());
 
-    /** The secrets that the documentation of release 0.6.0 and earlier printed in its examples. */
+    /** The secrets that sample policies once printed, and that copies of those samples may still have. */
     private static final Set<String> PUBLISHED_SECRETS = Set.of("a long random text", "another long random text");
 
     public AccessPolicy {

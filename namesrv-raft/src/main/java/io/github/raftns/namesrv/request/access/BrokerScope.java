@@ -44,7 +44,7 @@ public record BrokerScope(List<String> clusters, List<String> prefixes, List<Str
         this(clusters, prefixes, List.of());
     }
 
-    /** The policy's digest covers this text. Empty mapped names are omitted to keep the digest of release 0.5.0. */
+    /** The policy's digest covers this text. Empty mapped names are omitted so that it equals the digest of 0.7.0. */
     @Override
     public String toString() {
         return "BrokerScope[clusters=" + clusters + ", prefixes=" + prefixes

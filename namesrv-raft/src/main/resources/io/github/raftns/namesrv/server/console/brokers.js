@@ -198,12 +198,12 @@ function state({ states, broker, mask }) {
   ];
 }
 
-/** @param {Broker} broker its fenceReason is empty if the leader's release is older than 0.4.0 */
+/** @param {Broker} broker */
 function fence({ fencedSinceMillis, fenceCause, fenceReason }) {
   const cause = fenceCause === "address-silent" ? t("it is silent") : t("it seems to be gone");
   const since = phrase("Fenced {0}: ", ago(fencedSinceMillis));
-  const reason = fenceReason !== "" && inEnglish(fenceReason);
-  return isChinese() ? [detail(since, cause), detail(reason)] : detail(since, reason || cause);
+  const reason = inEnglish(fenceReason);
+  return isChinese() ? [detail(since, cause), detail(reason)] : detail(since, reason);
 }
 
 /** @param {Broker} broker its closedTopics is a number only for a master */

@@ -25,7 +25,7 @@ import {
 const BYTE_UNITS = ["B", "KiB", "MiB", "GiB", "TiB"];
 
 /**
- * Returns a notice if failover is off, or on at only some nodes. Nodes before 0.4.0 do not report it.
+ * Returns a notice if failover is off, or on at only some nodes.
  *
  * @param {ClusterReply} reply
  */

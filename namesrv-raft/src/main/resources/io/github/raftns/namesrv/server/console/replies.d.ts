@@ -36,7 +36,7 @@ export interface NodeStatus {
   ready: boolean;
   troubles: string[];
   warnings: string[];
-  controllerPort: number | null;
+  controllerPort: number;
 }
 
 export interface ClusterReply {

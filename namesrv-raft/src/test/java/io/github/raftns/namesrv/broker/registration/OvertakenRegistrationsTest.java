@@ -45,16 +45,6 @@ class OvertakenRegistrationsTest {
     private final TestPeer slow = new TestPeer(2);
 
     @Test
-    void aFirstAttemptThatIsReadAfterTheCloseOfAnOlderClientIsRefused() {
-        registerNative(BROKER, node.peer);
-        node.ask(UNREGISTER, new Extensions(ReadFreshness.LOCAL, null, new Epoch(1), null));
-        node.log.nextTerm();
-
-        assertThat(registerNative(BROKER, slow).answer().remark()).contains("older than an unregistration");
-        assertThat(brokers()).isZero();
-    }
-
-    @Test
     void attemptsThatAreReadAfterACloseWhichFoundNothingAreAllRefused() {
         assertThat(close().code()).isZero();
 

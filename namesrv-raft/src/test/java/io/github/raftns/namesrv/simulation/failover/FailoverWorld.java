@@ -82,9 +82,6 @@ final class FailoverWorld extends ModelWorld {
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
 
-    /** Lets a test change what the nodes tell each other. */
-    UnaryOperator<FailoverAnswer> answers = answer -> answer;
-
     private final Queue<Runnable> tasksOfEventLoops = new ArrayDeque<>();
     private boolean eventLoopsLag;
     private final List<ScriptedNode> nodes = new ArrayList<>();

@@ -151,18 +151,6 @@ class MovingAddressesTest extends GroupScenario {
     }
 
     @Test
-    void besideAMemberOfTheFormerReleaseASlaveLearnsOfAMasterThatOnlyThatMemberHears() {
-        start(BrokerSettings.defaults(2));
-        master.state = State.PAUSED;
-        world.restartNodes();
-
-        world.answers =
-                answer -> answer.toBuilder().clearSenders().clearKnowsSenders().build();
-
-        assertThat(masterToldTo(slave)).contains(master.address);
-    }
-
-    @Test
     void nobodyIsNotifiedOfAMasterThatAnOperatorChoseWhileItIsDown() {
         start(BrokerSettings.defaults(2));
         world.found(List.of(group.row().held("it was restored", 0)));

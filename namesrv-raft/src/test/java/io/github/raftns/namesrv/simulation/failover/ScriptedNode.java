@@ -142,7 +142,6 @@ final class ScriptedNode {
                     Optional.empty(),
                     node -> node.failover()
                             .answer(call)
-                            .thenApply(world.answers)
                             .thenApply(Optional::of));
         }
 
