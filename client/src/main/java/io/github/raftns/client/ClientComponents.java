@@ -184,7 +184,7 @@ final class ClientComponents {
     /** Unregisters brokers and closes sessions first, then the connections and threads that carry those requests. */
     @SuppressWarnings("FutureReturnValueIgnored") // closing the registrations waits for the result
     void close() {
-        registrations.forEach(registration -> registration.leave(BrokerRegistration.GOODBYE_MAX));
+        registrations.forEach(registration -> registration.leave(BrokerRegistration.UNREGISTER_TIMEOUT));
         registrations.forEach(BrokerRegistration::close);
         watches.close();
         changes.close(SESSION_CLOSE_TIMEOUT).join();

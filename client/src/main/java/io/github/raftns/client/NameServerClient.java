@@ -140,7 +140,7 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
     }
 
     /**
-     * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#GOODBYE_MAX}. Then it
+     * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#UNREGISTER_TIMEOUT}. Then it
      * fails the calls in flight, which takes up to a second. Listeners and callbacks on the client's threads get up to
      * another second to finish, and are then interrupted. They may call this method themselves, unless their executor
      * is {@code Runnable::run}.

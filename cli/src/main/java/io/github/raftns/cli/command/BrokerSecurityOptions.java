@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** Holds the TLS and signing options for connections to brokers. The options for nodes never apply to brokers. */
 public final class BrokerSecurityOptions {
     /** A broker registers a changed topic before it replies, and may wait 24 s for a NameServer that hangs. */
-    private static final Duration PATIENT_TIMEOUT_MIN = Duration.ofSeconds(30);
+    private static final Duration LONG_TIMEOUT_MIN = Duration.ofSeconds(30);
 
     @Option(
             names = "--broker-credentials",
@@ -42,8 +42,8 @@ public final class BrokerSecurityOptions {
     BrokerSecurityOptions() {}
 
     /** Returns a connector with a longer timeout, for a command that changes a broker or reads its whole tables. */
-    public BrokerConnector patientConnector(Duration timeout) throws CliFailure {
-        return connector(Collections.max(List.of(timeout, PATIENT_TIMEOUT_MIN)));
+    public BrokerConnector longTimeoutConnector(Duration timeout) throws CliFailure {
+        return connector(Collections.max(List.of(timeout, LONG_TIMEOUT_MIN)));
     }
 
     public BrokerConnector connector(Duration timeout) throws CliFailure {

@@ -121,13 +121,13 @@ public final class DrainWait {
     }
 
     private Count countAgain(Supplier<Boolean> isOver) {
-        Supplier<Duration> patience = progress.countDown(UNREACHABLE_MAX);
+        Supplier<Duration> timeLeft = progress.countDown(UNREACHABLE_MAX);
         while (true) {
             progress.pause(Collections.max(List.of(POLL, countTime))); // A large broker is asked less often.
             try {
                 return count();
             } catch (TopicsFailure failed) {
-                if (failed.isDenial() || patience.get().isNegative() || isOver.get()) {
+                if (failed.isDenial() || timeLeft.get().isNegative() || isOver.get()) {
                     throw failed;
                 }
                 master = Optional.empty();

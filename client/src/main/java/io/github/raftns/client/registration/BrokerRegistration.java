@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class BrokerRegistration implements AutoCloseable {
     /** How long {@link #close} tries to unregister the broker. */
-    public static final Duration GOODBYE_MAX = Duration.ofSeconds(5);
+    public static final Duration UNREGISTER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRegistration.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -222,12 +222,12 @@ public final class BrokerRegistration implements AutoCloseable {
         unregistered.thenRun(() -> executor.execute(task));
     }
 
-    /** Unregisters the broker and waits up to {@link #GOODBYE_MAX}. It logs a warning if no node has confirmed that. */
+    /** Unregisters the broker and waits up to {@link #UNREGISTER_TIMEOUT}. It logs a warning if no node has confirmed that. */
     @Override
     public void close() {
-        startUnregistering(GOODBYE_MAX);
+        startUnregistering(UNREGISTER_TIMEOUT);
         try {
-            Farewell how = unregistered.get(GOODBYE_MAX.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+            Farewell how = unregistered.get(UNREGISTER_TIMEOUT.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
             if (how == Farewell.MAYBE_UNHEARD) {
                 LOG.warn("event=broker-left broker={} farewell={}", Printable.field(name), how);
             }

@@ -214,7 +214,7 @@ final class RegistrationScheduler {
     }
 
     private void succeeded(Reply reply, long now) {
-        interval = reply.field(ExtensionFields.BEAT)
+        interval = reply.field(ExtensionFields.HEARTBEAT_INTERVAL)
                 .map(text -> within(Duration.ofMillis(Long.parseLong(text))))
                 .orElse(interval);
         heartbeat.succeeded(now + interval.toNanos());

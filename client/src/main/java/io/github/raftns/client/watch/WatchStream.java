@@ -287,7 +287,7 @@ final class WatchStream {
             boolean again;
             synchronized (WatchStream.this) {
                 asking = false;
-                silenceNanosMax = beat(reply).multipliedBy(2).plus(ASK_TIMEOUT).toNanos();
+                silenceNanosMax = keepalive(reply).multipliedBy(2).plus(ASK_TIMEOUT).toNanos();
                 again = !wanted.equals(next.wanted());
             }
             if (before != null) {
@@ -300,10 +300,10 @@ final class WatchStream {
             }
         }
 
-        private static Duration beat(IncomingResponse reply) {
+        private static Duration keepalive(IncomingResponse reply) {
             try {
                 return Duration.ofMillis(
-                        WatchReply.parseFrom(reply.body().buffer()).getBeatMillis());
+                        WatchReply.parseFrom(reply.body().buffer()).getKeepaliveMillis());
             } catch (InvalidProtocolBufferException unreadable) {
                 return ASK_TIMEOUT;
             }

@@ -125,7 +125,7 @@ class ReadsTest {
                 .orElseThrow();
         assertThat(asked.extFields())
                 .containsEntry(ExtensionFields.READ, "linearizable")
-                .containsEntry(ExtensionFields.PATIENCE, "500");
+                .containsEntry(ExtensionFields.READ_TIMEOUT, "500");
     }
 
     // --- nodes that cannot help

@@ -99,17 +99,17 @@ class BrokerRegistrationTest {
 
     @Test
     void heartbeatsComeAsTheNodeSuggestsWithinLimits() {
-        cluster.beatMillis = "10000";
+        cluster.heartbeatMillis = "10000";
         begin();
         cluster.codes();
         time.advance(Duration.ofMillis(9_700));
         assertThat(cluster.codes()).isEmpty();
-        cluster.beatMillis = "0";
+        cluster.heartbeatMillis = "0";
         time.advance(Duration.ofMillis(300));
         assertThat(cluster.codes()).hasSize(1);
         time.advance(Duration.ofSeconds(10));
         assertThat(cluster.codes()).as("four times a second at most").hasSize(40);
-        cluster.beatMillis = "86400000";
+        cluster.heartbeatMillis = "86400000";
         time.advance(Duration.ofMillis(250));
         cluster.codes();
         time.advance(Duration.ofMinutes(1));
@@ -203,7 +203,7 @@ class BrokerRegistrationTest {
     }
 
     @Test
-    void anOldReportThatANodeStillTookIsOverwrittenWithTheNextBeat() {
+    void anOldReportThatANodeStillTookIsOverwrittenWithTheNextHeartbeat() {
         BrokerRegistration registration = begin(topic("a", 4));
         Call old = cluster.takeCalls().get(0);
         registration.update(List.of(topic("a", 8)));
@@ -214,7 +214,7 @@ class BrokerRegistrationTest {
         assertThat(registration.status().epoch()).isEqualTo(new Epoch(1));
     }
 
-    // ---- nothing stops the beat
+    // ---- nothing stops the heartbeat
 
     /** Everything that a registration stands on, failing in every way it can. */
     @SuppressWarnings("ImmutableEnumChecker") // what begins a fault is a lambda without state
@@ -235,7 +235,7 @@ class BrokerRegistrationTest {
         THE_CALLER_GIVES_NOTHING(test -> test.cluster.fault = call -> null),
         THE_ANSWER_IS_NONE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(null)),
         THE_ANSWER_IS_UNREADABLE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(
-                Registrar.answer(0, new TreeMap<>(Map.of(ExtensionFields.EPOCH, "x", ExtensionFields.BEAT, "soon"))))),
+                Registrar.answer(0, new TreeMap<>(Map.of(ExtensionFields.EPOCH, "x", ExtensionFields.HEARTBEAT_INTERVAL, "soon"))))),
         THE_CLUSTER_REFUSES(test -> test.cluster.fault = call ->
                 CompletableFuture.completedFuture(Registrar.answer(ResponseCode.SYSTEM_ERROR, new TreeMap<>()))),
         THE_CLUSTER_KNOWS_NOBODY(test -> test.cluster.fault = call ->
@@ -332,7 +332,7 @@ class BrokerRegistrationTest {
     }
 
     @Test
-    void attemptsThatFailComeEverLaterUpToTheBeat() {
+    void attemptsThatFailComeEverLaterUpToTheHeartbeat() {
         cluster.fault = call -> CompletableFuture.failedFuture(new IllegalStateException());
         begin();
         time.advance(Duration.ofSeconds(4));

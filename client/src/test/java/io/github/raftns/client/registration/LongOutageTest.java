@@ -74,7 +74,7 @@ class LongOutageTest {
             for (int second = 0; second < 20; second++) {
                 scene.time.advance(Duration.ofSeconds(1));
                 assertThat(registration.status().acknowledgedAgo().orElseThrow())
-                        .as("since the last acknowledged beat")
+                        .as("since the last acknowledged heartbeat")
                         .isLessThan(Duration.ofSeconds(10));
             }
             hung.silent = false;

@@ -44,7 +44,7 @@ final class Registrar implements Caller {
     final SortedMap<TopicName, ReportedTopic> topics = new TreeMap<>();
     DataVersion version = DataVersion.INITIAL;
     /** What nodes suggest; empty = they do not. */
-    String beatMillis = "";
+    String heartbeatMillis = "";
     /** Instead of the answer that a healthy cluster gives; null = it is healthy. */
     Caller fault;
 
@@ -140,8 +140,8 @@ final class Registrar implements Caller {
     }
 
     private Response response(int code, SortedMap<String, String> fields) {
-        if (!beatMillis.isEmpty()) {
-            fields.put(ExtensionFields.BEAT, beatMillis);
+        if (!heartbeatMillis.isEmpty()) {
+            fields.put(ExtensionFields.HEARTBEAT_INTERVAL, heartbeatMillis);
         }
         return new Response(code, "as scripted", fields, EncodedBody.EMPTY);
     }

@@ -295,13 +295,13 @@ class RouteWatchesTest {
     @Test
     void aSilentNodeIsAbandonedAndOneThatSendsKeepalivesIsNot() {
         watches.watch(topics("T"), update -> {}, Runnable::run);
-        for (int beat = 0; beat < 20; beat++) {
-            time.advance(WatchedCluster.BEAT);
+        for (int keepalive = 0; keepalive < 20; keepalive++) {
+            time.advance(WatchedCluster.KEEPALIVE);
             cluster.pin().tell(cluster.pin().message().setIndex(cluster.index));
         }
         assertThat(cluster.pins).hasSize(1);
 
-        time.advance(WatchedCluster.BEAT.multipliedBy(3));
+        time.advance(WatchedCluster.KEEPALIVE.multipliedBy(3));
         assertThat(cluster.pins.get(0).abandoned).hasSize(1);
         assertThat(cluster.pins).hasSize(2);
         assertThat(cluster.pin().watch().getAfterIndex()).isEqualTo(10);

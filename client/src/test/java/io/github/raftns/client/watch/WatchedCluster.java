@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Nodes as a watching client sees them: their routes, who watches, and what befalls them. On the test's thread. */
 final class WatchedCluster implements Connections, RouteLookup {
-    static final Duration BEAT = Duration.ofSeconds(5);
+    static final Duration KEEPALIVE = Duration.ofSeconds(5);
 
     /** Tags by topic: the routes that there are. */
     final SortedMap<String, String> routes = new TreeMap<>();
@@ -171,7 +171,7 @@ final class WatchedCluster implements Connections, RouteLookup {
             }
             WatchReply reply = WatchReply.newBuilder()
                     .setIndex(index)
-                    .setBeatMillis((int) BEAT.toMillis())
+                    .setKeepaliveMillis((int) KEEPALIVE.toMillis())
                     .build();
             EncodedBody body = EncodedBody.owning(reply.toByteArray());
             if (delaysReplies) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the project's scripts on the class path of the tests, so that nothing is built. Owned by the test thread. */
 public final class Scripts {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     /** The class path has the logging rules of the tests before those of the node. */
     private static final String AS_SHIPPED = "-Dlogback.configurationFile=logback.xml";
@@ -68,9 +68,9 @@ public final class Scripts {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException(builder.command() + " did not end within " + PATIENCE_SECONDS + " s");
+            throw new IOException(builder.command() + " did not end within " + TIMEOUT_SECONDS + " s");
         }
         return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
     }

@@ -45,7 +45,7 @@ public final class WaitingReadFlood implements AutoCloseable {
         return flood;
     }
 
-    private static byte[] question(int patienceMillis) {
+    private static byte[] question(int timeoutMillis) {
         return RawClient.frame(
                 RequestCode.GET_KV,
                 Map.of(
@@ -57,8 +57,8 @@ public final class WaitingReadFlood implements AutoCloseable {
                         "1",
                         ExtensionFields.READ,
                         Long.toString(NEVER),
-                        ExtensionFields.PATIENCE,
-                        Integer.toString(patienceMillis)));
+                        ExtensionFields.READ_TIMEOUT,
+                        Integer.toString(timeoutMillis)));
     }
 
     /** Until either side closes the connection, which is how it is meant to end. */

@@ -57,7 +57,7 @@ final class NativeBroker implements AutoCloseable {
             node = through;
             epoch = answer.extFields().get(ExtensionFields.EPOCH);
         }
-        next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.BEAT))));
+        next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.HEARTBEAT_INTERVAL))));
     }
 
     /** Tells of these topics alone. */
@@ -153,7 +153,7 @@ final class NativeBroker implements AutoCloseable {
     private synchronized void beaten(int through, IncomingResponse answer) {
         if (answer != null && answer.isSuccess()) {
             beats++;
-            next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.BEAT))));
+            next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.HEARTBEAT_INTERVAL))));
         } else if (answer != null && answer.code() == ResponseCode.UNKNOWN_EPOCH) {
             gone = true;
         } else {

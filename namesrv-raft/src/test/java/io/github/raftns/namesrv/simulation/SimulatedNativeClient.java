@@ -159,7 +159,7 @@ final class SimulatedNativeClient {
 
     /** A broker that registers seldom stands for one of a large cluster, which is asked for few heartbeats. */
     private Duration heartbeatInterval(Response response) {
-        long suggested = Long.parseLong(response.extFields().getOrDefault(ExtensionFields.BEAT, "0"));
+        long suggested = Long.parseLong(response.extFields().getOrDefault(ExtensionFields.HEARTBEAT_INTERVAL, "0"));
         return Duration.ofMillis(
                 process.manner().beats()
                         ? suggested

@@ -46,7 +46,7 @@ final class ExtensionDecoder {
             return ReadFreshness.LOCAL;
         }
         Duration timeout =
-                Duration.ofMillis(number(fields, ExtensionFields.PATIENCE, ReadFreshness.DEFAULT_TIMEOUT.toMillis()));
+                Duration.ofMillis(number(fields, ExtensionFields.READ_TIMEOUT, ReadFreshness.DEFAULT_TIMEOUT.toMillis()));
         return asked.equals(ReadFreshness.LINEARIZABLE_VALUE)
                 ? ReadFreshness.linearizable(timeout)
                 : ReadFreshness.atLeast(number(fields, ExtensionFields.READ, 0), timeout);

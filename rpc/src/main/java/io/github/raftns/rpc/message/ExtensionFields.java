@@ -38,7 +38,7 @@ public final class ExtensionFields {
      * In a read: milliseconds the node may wait for that freshness before it answers {@link ResponseCode#BEHIND}; a
      * second when absent.
      */
-    public static final String PATIENCE = "raftnsPatience";
+    public static final String READ_TIMEOUT = "raftnsPatience";
     /**
      * In a lookup: the tag of the client's cached route. If it is current, the reply is
      * {@link ResponseCode#NOT_CHANGED}. In the reply to a native lookup: the route's tag, which is opaque and equal on
@@ -88,7 +88,7 @@ public final class ExtensionFields {
      * In the reply to an extended registration or heartbeat: milliseconds until the next heartbeat, as the node
      * suggests; never more than a third of the silence that the broker asks to be tolerated.
      */
-    public static final String BEAT = "raftnsBeat";
+    public static final String HEARTBEAT_INTERVAL = "raftnsBeat";
 
     /**
      * In a request: any value says that a proxy relays it for a stock client. The certificate and the TLS of the

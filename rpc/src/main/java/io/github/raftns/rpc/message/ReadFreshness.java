@@ -51,7 +51,7 @@ public record ReadFreshness(boolean linearizable, long index, Duration timeout) 
     public void addTo(SortedMap<String, String> fields) {
         if (!isLocal()) {
             fields.put(ExtensionFields.READ, linearizable ? LINEARIZABLE_VALUE : Long.toString(index));
-            fields.put(ExtensionFields.PATIENCE, Long.toString(timeout.toMillis()));
+            fields.put(ExtensionFields.READ_TIMEOUT, Long.toString(timeout.toMillis()));
         }
     }
 }

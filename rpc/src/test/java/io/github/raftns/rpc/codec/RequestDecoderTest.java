@@ -489,13 +489,13 @@ class RequestDecoderTest {
                 "'\"raftnsTag\":\"aBc-_\",\"raftnsEpoch\":\"9\"';                     false; 0; 1000; aBc-_; 9"
             })
     void anExtendedRequestCarriesItsFreshnessTagAndEpoch(
-            String fields, boolean linearizable, long index, long patienceMillis, String tag, Long epoch)
+            String fields, boolean linearizable, long index, long timeoutMillis, String tag, Long epoch)
             throws FrameException {
         Frame frame = extended(fields);
 
         assertThat(RequestDecoder.header(frame.header()).extensions())
                 .isEqualTo(new Extensions(
-                        new ReadFreshness(linearizable, index, Duration.ofMillis(patienceMillis)),
+                        new ReadFreshness(linearizable, index, Duration.ofMillis(timeoutMillis)),
                         tag,
                         epoch == null ? null : new Epoch(epoch),
                         null));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
 
 class ServerTlsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -68,7 +68,7 @@ class ServerTlsTest {
         ServerTls tls = ServerTls.load(TlsSettings.selfSigned(TlsMode.PERMISSIVE));
 
         assertThat(tls.notAfter()).isEmpty();
-        assertThat(tls.prepared()).succeedsWithin(PATIENCE);
+        assertThat(tls.prepared()).succeedsWithin(TIMEOUT);
         assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
         assertThat(tls.hasFiles()).isFalse();
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);

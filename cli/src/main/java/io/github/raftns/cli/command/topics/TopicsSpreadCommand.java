@@ -104,7 +104,7 @@ final class TopicsSpreadCommand implements Callable<Integer> {
                 Set.copyOf(excludedGroups),
                 options.ignoredSettings(),
                 ignoresOuterAddresses);
-        try (BrokerConnector brokers = security.patientConnector(ns.timeout());
+        try (BrokerConnector brokers = security.longTimeoutConnector(ns.timeout());
                 Nodes nodes = ns.connect()) {
             Spread spread = new Spread(parent.nameServers(nodes), brokers, request, nodes.progress(ns));
             List<SpreadPlan> plans = spread.plans();

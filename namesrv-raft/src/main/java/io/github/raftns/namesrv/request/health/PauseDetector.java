@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public final class PauseDetector {
     /** How often the timer task runs. */
-    public static final Duration BEAT = Duration.ofMillis(500);
+    public static final Duration TICK = Duration.ofMillis(500);
 
     private final MonotonicClock clock;
     private final ThreadPauseDetector timerThread;
@@ -22,17 +22,17 @@ public final class PauseDetector {
     public PauseDetector(MonotonicClock clock) {
         this.clock = clock;
         // No broker times out in a shorter pause.
-        this.timerThread = new ThreadPauseDetector(BEAT, ReplyHistory.LATE, clock.nanoTime());
+        this.timerThread = new ThreadPauseDetector(TICK, ReplyHistory.LATE, clock.nanoTime());
     }
 
     /** Starts the timer task. A slow start before this call is no pause, since no request was accepted yet. */
     public Timers.Timer start(Timers timers) {
         timerThread.reset(clock.nanoTime());
-        return timers.every(BEAT, this::beat);
+        return timers.every(TICK, this::tick);
     }
 
     /** Records a run of the timer task. Only one thread may call it. */
-    public void beat() {
+    public void tick() {
         timerThread.onRun(clock.nanoTime(), gapNanos -> {});
     }
 

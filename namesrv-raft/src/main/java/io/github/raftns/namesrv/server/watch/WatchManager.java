@@ -236,7 +236,7 @@ public final class WatchManager {
         queue(watch);
         WatchReply reply = WatchReply.newBuilder()
                 .setIndex(log.index())
-                .setBeatMillis((int) limits.heartbeat().toMillis())
+                .setKeepaliveMillis((int) limits.heartbeat().toMillis())
                 .build();
         return Response.ok(EncodedBody.owning(reply.toByteArray()));
     }

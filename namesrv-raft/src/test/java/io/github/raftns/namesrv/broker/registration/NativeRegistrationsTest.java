@@ -57,7 +57,7 @@ class NativeRegistrationsTest {
 
         assertThat(register(BROKER).extFields())
                 .containsEntry(ExtensionFields.EPOCH, "2")
-                .containsEntry(ExtensionFields.BEAT, "5000");
+                .containsEntry(ExtensionFields.HEARTBEAT_INTERVAL, "5000");
         assertThat(register(BROKER).extFields()).as("a renewal").containsEntry(ExtensionFields.EPOCH, "2");
         assertThat(node.register(BROKER).answer().extFields())
                 .as("stock's reply")
@@ -181,7 +181,7 @@ class NativeRegistrationsTest {
 
         Response answer = update(BROKER.versioned(2).with("t3"), 1);
 
-        assertThat(answer.extFields()).containsEntry(ExtensionFields.EPOCH, "1").containsKey(ExtensionFields.BEAT);
+        assertThat(answer.extFields()).containsEntry(ExtensionFields.EPOCH, "1").containsKey(ExtensionFields.HEARTBEAT_INTERVAL);
         assertThat(topics()).containsExactly("t1", "t2", "t3");
         assertThat(node.ask(new QueryDataVersionRequest(BROKER.identity(), Brokers.version(2)), named(1))
                         .answer()
@@ -260,7 +260,7 @@ class NativeRegistrationsTest {
 
     private static void isHeard(Response response) {
         assertThat(response.code()).isZero();
-        assertThat(response.extFields()).containsEntry(ExtensionFields.BEAT, "5000");
+        assertThat(response.extFields()).containsEntry(ExtensionFields.HEARTBEAT_INTERVAL, "5000");
     }
 
     private List<String> topics() {

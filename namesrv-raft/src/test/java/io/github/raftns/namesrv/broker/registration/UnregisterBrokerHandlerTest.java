@@ -339,7 +339,7 @@ class UnregisterBrokerHandlerTest {
     }
 
     private void pause() {
-        node.pauseDetector.beat();
+        node.pauseDetector.tick();
         node.time.freeze(Duration.ofSeconds(30));
     }
 

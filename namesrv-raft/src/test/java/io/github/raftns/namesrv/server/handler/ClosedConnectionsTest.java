@@ -120,8 +120,8 @@ class ClosedConnectionsTest {
     @Test
     void onANodeThatWasPausedItDoesNotWhetherThePauseDetectorHasNoticedOrNot() {
         register();
-        node.time.every(PauseDetector.BEAT, node.pauseDetector::beat);
-        node.time.advance(PauseDetector.BEAT);
+        node.time.every(PauseDetector.TICK, node.pauseDetector::tick);
+        node.time.advance(PauseDetector.TICK);
         node.time.freeze(Duration.ofSeconds(30));
         assertThat(countsWhenEnded(BY_PEER))
                 .as("the pause detector has noticed")
@@ -156,7 +156,7 @@ class ClosedConnectionsTest {
     @Test
     void thePauseDetectorNeedNotHaveNoticedAPauseYet() {
         register();
-        node.pauseDetector.beat();
+        node.pauseDetector.tick();
         node.time.advance(Duration.ofMillis(2_501)); // without a tick of the pause detector
 
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
@@ -197,11 +197,11 @@ class ClosedConnectionsTest {
 
     /** Advances time without a pause being detected. */
     private void advance(Duration time) {
-        for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(PauseDetector.BEAT)) {
-            node.time.advance(left.compareTo(PauseDetector.BEAT) < 0 ? left : PauseDetector.BEAT);
-            node.pauseDetector.beat();
+        for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(PauseDetector.TICK)) {
+            node.time.advance(left.compareTo(PauseDetector.TICK) < 0 ? left : PauseDetector.TICK);
+            node.pauseDetector.tick();
         }
-        node.pauseDetector.beat();
+        node.pauseDetector.tick();
     }
 
     private void register() {
