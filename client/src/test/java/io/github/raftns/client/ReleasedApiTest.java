@@ -22,8 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that every member listed in {@code released-api.txt} is still public, with the same signature. New members
- * pass. A line is {@code class: member} as {@code javap} prints it, without the prefixes {@code io.github.raftns},
+ * Checks that every member listed in {@code released-api.txt} is still public, with the same signature. The file lists
+ * the calls that the manual shows, what makes their arguments, and what reads their results. Other members may change.
+ *
+ * <p>A line is {@code class: member} as {@code javap} prints it, without the prefixes {@code io.github.raftns},
  * {@code java.lang}, {@code java.util} and {@code java.time}. Of the modifiers only {@code static} is compared.
  */
 class ReleasedApiTest {

@@ -16,7 +16,7 @@ import tools.jackson.core.JsonToken;
  * Decodes the body of {@code REGISTER_TOPIC} (code 217): a {@code TopicRouteData} of which only {@code queueDatas}
  * counts. Any thread.
  */
-public final class TopicQueuesBody {
+final class TopicQueuesBody {
     /** The most entries for one topic. There is one for each broker name, and a cluster has some hundreds. */
     static final int ENTRIES_MAX = 10_000;
 
@@ -30,7 +30,7 @@ public final class TopicQueuesBody {
      *
      * @throws BodyException when it is not readable, an entry names no broker, or there are too many
      */
-    public static List<RouteQueues> decode(ByteBuffer body) throws BodyException {
+    static List<RouteQueues> decode(ByteBuffer body) throws BodyException {
         if (!body.hasRemaining()) {
             return List.of();
         }

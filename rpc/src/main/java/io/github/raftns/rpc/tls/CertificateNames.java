@@ -12,14 +12,14 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
 /** Reads the names in a certificate, and compares them with hosts. Stateless. */
-public final class CertificateNames {
+final class CertificateNames {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
 
     private CertificateNames() {}
 
     /** Returns the DNS names and IP addresses among the subject alternative names, in lower case. */
-    public static List<String> hosts(X509Certificate certificate) {
+    static List<String> hosts(X509Certificate certificate) {
         Collection<List<?>> names;
         try {
             names = certificate.getSubjectAlternativeNames();
@@ -34,14 +34,14 @@ public final class CertificateNames {
     }
 
     /** Returns the subject's common names and then the {@link #hosts}, in lower case. */
-    public static List<String> all(X509Certificate certificate) {
+    static List<String> all(X509Certificate certificate) {
         return Stream.concat(commonNames(certificate), hosts(certificate).stream())
                 .distinct()
                 .toList();
     }
 
     /** Returns whether a subject alternative name stands for the host. A leading {@code *} stands for one label. */
-    public static boolean covers(String name, String host) {
+    static boolean covers(String name, String host) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
         if (address != null) {
             return Arrays.equals(address, NetUtil.createByteArrayFromIpAddressString(name));
