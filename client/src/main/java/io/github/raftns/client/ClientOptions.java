@@ -82,7 +82,17 @@ public record ClientOptions(
     }
 
     private static ClientOptions defaults(String addresses, AddressSource source) {
-        return new ClientOptions(addresses, source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of(), Optional.empty(), Optional.empty());
+        return new ClientOptions(
+                addresses,
+                source,
+                TIMEOUT,
+                AGE_MAX,
+                CALLS_MAX,
+                CACHE_BYTES_MAX,
+                ApplicationExecutors.DEFAULT,
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public ClientOptions withTimeout(Duration other) {

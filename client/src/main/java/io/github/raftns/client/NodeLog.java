@@ -1,6 +1,6 @@
 package io.github.raftns.client;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
@@ -30,8 +30,8 @@ final class NodeLog {
         this.clock = clock;
     }
 
-    void healthChanged(HostPort node, Standing before, Standing now, String reason) {
-        Kind kind = new Kind(node, now == Standing.LEFT);
+    void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
+        Kind kind = new Kind(node, now == NodeHealth.LEFT);
         long nanos = clock.nanoTime();
         int[] suppressed = {0};
         Line line = last.compute(kind, (same, previous) -> {

@@ -2,7 +2,7 @@ package io.github.raftns.client;
 
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.api.Member;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -48,12 +48,12 @@ final class Observers implements ClusterListener {
     }
 
     @Override
-    public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
-        if (now == Standing.LEFT) {
+    public void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
+        if (now == NodeHealth.LEFT) {
             nodesLeft.increment();
         }
         safely(() -> nodes.healthChanged(node, before, now, reason));
-        notifyListeners(other -> other.standingChanged(node, before, now, reason));
+        notifyListeners(other -> other.healthChanged(node, before, now, reason));
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.github.raftns.client.api.Answer;
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Route;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.client.testing.ScriptedNode;
@@ -104,7 +104,7 @@ class NameServerClientIT {
                     assertThat(client.lookup("T").isKept()).isFalse();
                 }
                 ill.restart();
-                await().until(() -> standing(client, ill) == Standing.WELL);
+                await().until(() -> health(client, ill) == NodeHealth.WELL);
             }
         }
     }
@@ -125,9 +125,9 @@ class NameServerClientIT {
             for (int i = 0; i < 20; i++) {
                 assertThat(client.lookup("T").isKept()).isFalse();
             }
-            await().until(() -> standing(client, home) == Standing.LEFT);
+            await().until(() -> health(client, home) == NodeHealth.LEFT);
             home.node.silent = false;
-            await().until(() -> standing(client, home) == Standing.WELL);
+            await().until(() -> health(client, home) == NodeHealth.WELL);
             assertThat(client.statistics().nodesLeft()).isPositive();
         }
     }
@@ -299,13 +299,13 @@ class NameServerClientIT {
         ClientOptions options = options()
                 .withListener(new ClusterListener() {
                     @Override
-                    public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+                    public void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
                         throw new IllegalStateException("planted");
                     }
                 })
                 .withListener(new ClusterListener() {
                     @Override
-                    public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+                    public void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
                         heard.add(node + " " + now);
                     }
                 });
@@ -345,12 +345,12 @@ class NameServerClientIT {
         });
     }
 
-    private static Standing standing(NameServerClient client, SocketNode node) {
+    private static NodeHealth health(NameServerClient client, SocketNode node) {
         return client.cluster().nodes().stream()
                 .filter(known -> known.address().equals(node.node.address))
                 .findFirst()
                 .orElseThrow()
-                .standing();
+                .health();
     }
 
     private String addresses() {

@@ -2,7 +2,7 @@ package io.github.raftns.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.testkit.CapturedLog;
@@ -25,8 +25,8 @@ class NodeLogTest {
     @Test
     void nodeThatIsNowQuickAndNowSlowTakesALineInTenSeconds() {
         for (int i = 0; i < 600; i++) { // a minute
-            log.healthChanged(NODE, Standing.WELL, Standing.SLOW, "late");
-            log.healthChanged(NODE, Standing.SLOW, Standing.WELL, "quick");
+            log.healthChanged(NODE, NodeHealth.WELL, NodeHealth.SLOW, "late");
+            log.healthChanged(NODE, NodeHealth.SLOW, NodeHealth.WELL, "quick");
             time.advance(NodeLog.BETWEEN_LINES.dividedBy(100));
         }
         assertThat(captured.messages(Level.INFO)).hasSize(6);
@@ -36,9 +36,9 @@ class NodeLogTest {
 
     @Test
     void nodeThatIsMarkedDownIsAWarningWhateverWasLoggedBefore() {
-        log.healthChanged(NODE, Standing.WELL, Standing.SILENT, "late");
-        log.healthChanged(NODE, Standing.SILENT, Standing.LEFT, "silent");
-        log.healthChanged(new HostPort("ns-2", 9876), Standing.WELL, Standing.LEFT, "gone");
+        log.healthChanged(NODE, NodeHealth.WELL, NodeHealth.SILENT, "late");
+        log.healthChanged(NODE, NodeHealth.SILENT, NodeHealth.LEFT, "silent");
+        log.healthChanged(new HostPort("ns-2", 9876), NodeHealth.WELL, NodeHealth.LEFT, "gone");
         assertThat(captured.messages(Level.WARN)).hasSize(2);
     }
 }

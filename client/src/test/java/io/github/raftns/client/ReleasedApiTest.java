@@ -53,7 +53,7 @@ class ReleasedApiTest {
                 "client.api.Member: static client.api.Member parse(CharSequence)", // parameter changed
                 "client.api.Member: client.api.Member(String)", // constructor removed
                 "client.api.Stamp: Optional<String> leader()", // type argument changed
-                "client.api.Standing: static client.api.Standing GONE", // constant removed
+                "client.api.NodeHealth: static client.api.NodeHealth GONE", // constant removed
                 "client.NameServerClient: void close() throws java.io.IOException", // exception changed
                 "client.NameServer: static concurrent.Executor HERE", // member not public
                 "client.Observers: void clusterReplaced(String, String)", // class not public

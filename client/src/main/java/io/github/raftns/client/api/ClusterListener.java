@@ -13,11 +13,11 @@ public interface ClusterListener {
     default void leaderChanged(Member leader, Term term) {}
 
     /**
-     * The health of a node has changed. A node that is {@link Standing#LEFT} gets only probes.
+     * The health of a node has changed. A node that is {@link NodeHealth#LEFT} gets only probes.
      *
      * @param reason a text for people
      */
-    default void standingChanged(HostPort node, Standing before, Standing now, String reason) {}
+    default void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {}
 
     /**
      * The client has moved to another cluster, or to another history of the same one, and has forgotten what it knew,

@@ -1,7 +1,7 @@
 package io.github.raftns.client.call;
 
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.cluster.History;
 import io.github.raftns.client.cluster.Node;
 import io.github.raftns.client.cluster.Transport;
@@ -140,7 +140,7 @@ final class HedgedRead extends CallExecution {
         return other != null
                 && (timedOut
                         || (inFlight.isStuck()
-                                && other.standing().isBetterThan(Standing.SILENT)
+                                && other.health().isBetterThan(NodeHealth.SILENT)
                                 && !calls.isUnderPressure())
                         || calls.budget().take());
     }
@@ -167,16 +167,16 @@ final class HedgedRead extends CallExecution {
 
     @Override
     void onAnswer(PendingAttempt attempt, IncomingResponse response, Stamp stamp) {
-        if (calls.health().isLeaderless(stamp) && hasUntriedBetterThan(Standing.ADRIFT)) {
+        if (calls.health().isLeaderless(stamp) && hasUntriedBetterThan(NodeHealth.ADRIFT)) {
             keepAsFallback(attempt, response, stamp, "has no leader");
         } else {
             accept(attempt, response, stamp);
         }
     }
 
-    private synchronized boolean hasUntriedBetterThan(Standing standing) {
+    private synchronized boolean hasUntriedBetterThan(NodeHealth health) {
         Node other = calls.selector().best(tried);
-        return other != null && other.standing().isBetterThan(standing);
+        return other != null && other.health().isBetterThan(health);
     }
 
     @Override

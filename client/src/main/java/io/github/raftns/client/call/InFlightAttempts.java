@@ -1,6 +1,6 @@
 package io.github.raftns.client.call;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +41,7 @@ final class InFlightAttempts {
     /** Whether all attempts are on nodes that are known to be unresponsive. */
     boolean isStuck() {
         for (PendingAttempt each : all) {
-            if (each.node.standing().isBetterThan(Standing.SILENT)) {
+            if (each.node.health().isBetterThan(NodeHealth.SILENT)) {
                 return false;
             }
         }

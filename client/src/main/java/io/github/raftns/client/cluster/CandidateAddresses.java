@@ -1,7 +1,7 @@
 package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.Member;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.HostPort;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -48,6 +48,6 @@ final class CandidateAddresses {
 
     /** Whether the node responded to its latest request. */
     static boolean answers(Node node) {
-        return node.standing().isBetterThan(Standing.SILENT) && node.standing() != Standing.NEW;
+        return node.health().isBetterThan(NodeHealth.SILENT) && node.health() != NodeHealth.NEW;
     }
 }

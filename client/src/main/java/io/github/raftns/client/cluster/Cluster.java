@@ -2,9 +2,9 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.api.ClusterView;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.NodeView;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -101,7 +101,7 @@ public final class Cluster {
     public ClusterView view() {
         View known = membership.view();
         List<NodeView> all = membership.nodes().stream()
-                .map(node -> new NodeView(node.address(), node.standing(), node.lastStamp()))
+                .map(node -> new NodeView(node.address(), node.health(), node.lastStamp()))
                 .toList();
         return new ClusterView(
                 known.identity().clusterId(), known.term(), known.leader(), known.members(), all, known.historyId());
@@ -155,7 +155,7 @@ public final class Cluster {
         @Override
         public void silent(Node node, long sinceNanos, Duration timeout, String reason) {
             health.timedOut(node, sinceNanos, timeout, reason);
-            if (node.standing() == Standing.LEFT) {
+            if (node.health() == NodeHealth.LEFT) {
                 node.disconnect(); // the next probe uses a new connection
             }
         }

@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.Attempt;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.client.RequestAnswerer;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -94,7 +94,7 @@ final class DedicatedConnections implements Connections {
                 return;
             }
             Node node = target == Target.LEADER ? membership.leader() : selector.best(tried);
-            if (node == null || !node.standing().isUsable()) {
+            if (node == null || !node.health().isUsable()) {
                 tried.clear();
                 timers.after(shorter(left, RETRY_DELAY), this::next);
                 return;
@@ -143,11 +143,11 @@ final class DedicatedConnections implements Connections {
         void recheck() {
             if (node.isForgotten()) {
                 lose("the node is no member any more");
-            } else if (!node.standing().isUsable()) {
+            } else if (!node.health().isUsable()) {
                 lose("the node does not answer");
             } else if (target == Target.LEADER && membership.leader() != node) {
                 lose("the node does not lead any more");
-            } else if (node.standing() == Standing.ADRIFT && reconsidering.compareAndSet(false, true)) {
+            } else if (node.health() == NodeHealth.ADRIFT && reconsidering.compareAndSet(false, true)) {
                 cluster.health().probeAll(); // the other nodes' health may be out of date
                 timers.after(ELECTION, this::reconsider);
             }
@@ -156,7 +156,7 @@ final class DedicatedConnections implements Connections {
         private void reconsider() {
             reconsidering.set(false);
             Node other = selector.best(List.of(node));
-            if (node.standing() == Standing.ADRIFT && other != null && other.standing() == Standing.WELL) {
+            if (node.health() == NodeHealth.ADRIFT && other != null && other.health() == NodeHealth.WELL) {
                 lose("the node has no leader, and another one has");
             }
         }

@@ -1,7 +1,7 @@
 package io.github.raftns.client.cluster;
 
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Timers;
@@ -149,7 +149,7 @@ final class Discovery {
         });
         events.recheckConnections().run();
         Node leader = membership.leader();
-        if (leader != null && leader.standing() == Standing.NEW) {
+        if (leader != null && leader.health() == NodeHealth.NEW) {
             prober.watchNow(leader); // the leader has not responded yet, and may be a new member
             prober.ask(node); // the members may have changed
         }

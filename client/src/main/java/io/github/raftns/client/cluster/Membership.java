@@ -1,8 +1,8 @@
 package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.Member;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -74,7 +74,7 @@ final class Membership {
 
     /** Whether no node responds, as far as is known. */
     boolean noneResponds() {
-        return nodes.stream().noneMatch(node -> node.standing().isBetterThan(Standing.SILENT));
+        return nodes.stream().noneMatch(node -> node.health().isBetterThan(NodeHealth.SILENT));
     }
 
     /** Returns the healthiest of the member's addresses, or null if it has none. */
@@ -83,7 +83,7 @@ final class Membership {
         for (Node node : nodes) {
             boolean matches = node.id().equals(member.id())
                     || (node.id().isEmpty() && node.address().equals(member.address()));
-            if (matches && (best == null || node.standing().isBetterThan(best.standing()))) {
+            if (matches && (best == null || node.health().isBetterThan(best.health()))) {
                 best = node;
             }
         }
@@ -126,7 +126,7 @@ final class Membership {
     }
 
     private static boolean hasLeader(Node node) {
-        return node.standing() == Standing.WELL || node.standing() == Standing.SLOW;
+        return node.health() == NodeHealth.WELL || node.health() == NodeHealth.SLOW;
     }
 
     /**

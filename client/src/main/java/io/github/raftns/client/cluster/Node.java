@@ -1,7 +1,7 @@
 package io.github.raftns.client.cluster;
 
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public final class Node {
     private final Dialer dialer;
     private final Duration connectTimeout;
 
-    private final AtomicReference<Standing> standing = new AtomicReference<>(Standing.NEW);
+    private final AtomicReference<NodeHealth> health = new AtomicReference<>(NodeHealth.NEW);
     private final AtomicInteger lostHedges = new AtomicInteger();
 
     private volatile Stamp lastStamp = Stamp.NONE;
@@ -66,8 +66,8 @@ public final class Node {
         historyId = reported;
     }
 
-    public Standing standing() {
-        return standing.get();
+    public NodeHealth health() {
+        return health.get();
     }
 
     public Stamp lastStamp() {
@@ -202,8 +202,8 @@ public final class Node {
     }
 
     /** @return false if its health is no longer {@code from} */
-    boolean become(Standing from, Standing to) {
-        if (!standing.compareAndSet(from, to)) {
+    boolean become(NodeHealth from, NodeHealth to) {
+        if (!health.compareAndSet(from, to)) {
             return false;
         }
         lostHedges.set(0);

@@ -1,11 +1,11 @@
 package io.github.raftns.client.cluster;
 
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import java.time.Duration;
 
 /**
- * Decides the health ({@link Standing}) of each node from responses, timeouts, lost connections and probes. A silent
+ * Decides the health ({@link NodeHealth}) of each node from responses, timeouts, lost connections and probes. A silent
  * node is marked down only while other nodes respond, because otherwise the client's own link may be at fault. Every
  * node that is not healthy is probed until it is.
  *
@@ -59,15 +59,15 @@ public final class NodeHealthTracker {
 
     /** The node has responded to a call. */
     void responded(Node node, Stamp stamp) {
-        Standing now = node.standing();
+        NodeHealth now = node.health();
         if (isLeaderless(stamp)) {
-            if (now == Standing.WELL || now == Standing.NEW || now == Standing.SILENT) {
-                transition(node, now, Standing.ADRIFT, whyLeaderless(stamp));
+            if (now == NodeHealth.WELL || now == NodeHealth.NEW || now == NodeHealth.SILENT) {
+                transition(node, now, NodeHealth.ADRIFT, whyLeaderless(stamp));
             }
-        } else if (now == Standing.NEW || now == Standing.ADRIFT) {
-            transition(node, now, Standing.WELL, HEALTHY);
-        } else if (now == Standing.SILENT) {
-            transition(node, now, Standing.SLOW, LATE);
+        } else if (now == NodeHealth.NEW || now == NodeHealth.ADRIFT) {
+            transition(node, now, NodeHealth.WELL, HEALTHY);
+        } else if (now == NodeHealth.SILENT) {
+            transition(node, now, NodeHealth.SLOW, LATE);
         }
     }
 
@@ -77,19 +77,19 @@ public final class NodeHealthTracker {
      * @param prompt whether it did so within the hedge delay
      */
     void probed(Node node, Stamp stamp, boolean prompt) {
-        Standing now = node.standing();
+        NodeHealth now = node.health();
         if (isLeaderless(stamp)) {
-            transition(node, now, Standing.ADRIFT, whyLeaderless(stamp));
-        } else if ((now != Standing.SLOW && now != Standing.SILENT) || prompt) {
-            transition(node, now, Standing.WELL, HEALTHY);
+            transition(node, now, NodeHealth.ADRIFT, whyLeaderless(stamp));
+        } else if ((now != NodeHealth.SLOW && now != NodeHealth.SILENT) || prompt) {
+            transition(node, now, NodeHealth.WELL, HEALTHY);
         } else {
-            transition(node, now, Standing.SLOW, LATE);
+            transition(node, now, NodeHealth.SLOW, LATE);
         }
     }
 
     /** Stops sending calls to the node, and closes its connection. */
     public void markDown(Node node, String reason) {
-        degrade(node, Standing.LEFT, reason);
+        degrade(node, NodeHealth.LEFT, reason);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class NodeHealthTracker {
     /** Probes every node that may respond. */
     void probeAll() {
         membership.nodes().stream()
-                .filter(node -> node.standing().isBetterThan(Standing.SILENT))
+                .filter(node -> node.health().isBetterThan(NodeHealth.SILENT))
                 .forEach(prober::ask);
     }
 
@@ -141,7 +141,7 @@ public final class NodeHealthTracker {
             return; // too short to say anything about the node
         }
         if (node.respondedAfter(sinceNanos) > 0) {
-            transition(node, Standing.WELL, Standing.SLOW, reason);
+            transition(node, NodeHealth.WELL, NodeHealth.SLOW, reason);
             return;
         }
         long silentSince = node.markUnresponsive(sinceNanos);
@@ -149,7 +149,7 @@ public final class NodeHealthTracker {
                 membership.nodes().stream().anyMatch(other -> other != node && other.respondedAfter(silentSince) >= 0);
         if (othersRespond && waited >= mostOf(limits.probeTimeout())) {
             markDown(node, reason);
-        } else if (degrade(node, Standing.SILENT, reason)) {
+        } else if (degrade(node, NodeHealth.SILENT, reason)) {
             prober.ask(node);
         }
         if (!othersRespond) {
@@ -172,9 +172,9 @@ public final class NodeHealthTracker {
             return;
         }
         if (node.respondedAfter(sinceNanos) <= 0) {
-            degrade(node, Standing.SILENT, LOST_HEDGES); // even a slow node is better than a silent one
+            degrade(node, NodeHealth.SILENT, LOST_HEDGES); // even a slow node is better than a silent one
         } else if (membership.nodes().stream().anyMatch(other -> other != node && NodeSelector.isHealthy(other))) {
-            transition(node, Standing.WELL, Standing.SLOW, LOST_HEDGES);
+            transition(node, NodeHealth.WELL, NodeHealth.SLOW, LOST_HEDGES);
         }
     }
 
@@ -184,8 +184,8 @@ public final class NodeHealthTracker {
     }
 
     /** @return false if the node was no better before */
-    private boolean degrade(Node node, Standing to, String reason) {
-        for (Standing now = node.standing(); now.isBetterThan(to); now = node.standing()) {
+    private boolean degrade(Node node, NodeHealth to, String reason) {
+        for (NodeHealth now = node.health(); now.isBetterThan(to); now = node.health()) {
             if (transition(node, now, to, reason)) {
                 return true;
             }
@@ -194,15 +194,15 @@ public final class NodeHealthTracker {
     }
 
     /** @return false if nothing changed, as when the node's health is no longer {@code from} */
-    private boolean transition(Node node, Standing from, Standing to, String reason) {
+    private boolean transition(Node node, NodeHealth from, NodeHealth to, String reason) {
         if (from == to || !node.become(from, to)) {
             return false;
         }
-        if (to == Standing.LEFT) {
+        if (to == NodeHealth.LEFT) {
             node.disconnect();
         }
-        events.listener().standingChanged(node.address(), from, to, reason);
-        if (to != Standing.WELL) {
+        events.listener().healthChanged(node.address(), from, to, reason);
+        if (to != NodeHealth.WELL) {
             prober.watch(node);
         }
         events.recheckConnections().run();
@@ -213,7 +213,7 @@ public final class NodeHealthTracker {
         if (noneResponds) {
             searchNodes.run();
         }
-        if (noneResponds || (to == Standing.LEFT && hasNoSpareNode())) {
+        if (noneResponds || (to == NodeHealth.LEFT && hasNoSpareNode())) {
             prober.hurry(membership.nodes());
         }
         return true;

@@ -1,6 +1,6 @@
 package io.github.raftns.client.cluster;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class NodeSelector {
             return further == null ? now : further;
         }
         Node best = best(tried);
-        if (best != null && (now == null || best.standing().isBetterThan(now.standing()))) {
+        if (best != null && (now == null || best.health().isBetterThan(now.health()))) {
             preferred = best;
         }
         return best;
@@ -51,7 +51,7 @@ public final class NodeSelector {
      */
     public Node forWrite(Collection<Node> tried) {
         Node leader = membership.leader();
-        if (leader != null && leader.standing().isBetterThan(Standing.SILENT) && !tried.contains(leader)) {
+        if (leader != null && leader.health().isBetterThan(NodeHealth.SILENT) && !tried.contains(leader)) {
             return leader;
         }
         return best(tried, true);
@@ -69,12 +69,12 @@ public final class NodeSelector {
         Node best = null;
         for (int i = 0; i < all.size(); i++) {
             Node node = all.get((start + i) % all.size());
-            Standing standing = node.standing();
-            if (standing.isUsable()
-                    && !(skipNew && standing == Standing.NEW)
+            NodeHealth health = node.health();
+            if (health.isUsable()
+                    && !(skipNew && health == NodeHealth.NEW)
                     && (best == null
-                            || standing.isBetterThan(best.standing())
-                            || (node == current && standing == best.standing()))
+                            || health.isBetterThan(best.health())
+                            || (node == current && health == best.health()))
                     && !wasTried(node, tried)) {
                 best = node;
             }
@@ -85,7 +85,7 @@ public final class NodeSelector {
     /** Returns whether every other node is silent or down. */
     public boolean isAlone(Node node) {
         for (Node other : membership.nodes()) {
-            if (other != node && other.standing().isBetterThan(Standing.SILENT)) {
+            if (other != node && other.health().isBetterThan(NodeHealth.SILENT)) {
                 return false;
             }
         }
@@ -109,7 +109,7 @@ public final class NodeSelector {
     }
 
     static boolean isHealthy(Node node) {
-        return node.standing() == Standing.WELL;
+        return node.health() == NodeHealth.WELL;
     }
 
     private Node further(Collection<Node> tried, LogIndex needed) {

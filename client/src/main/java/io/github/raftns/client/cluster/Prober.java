@@ -1,8 +1,8 @@
 package io.github.raftns.client.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -130,7 +130,7 @@ final class Prober {
      */
     private Duration first(Node node) {
         Recovery last = recoveries.get(node);
-        boolean late = node.standing() == Standing.SLOW || node.standing() == Standing.SILENT;
+        boolean late = node.health() == NodeHealth.SLOW || node.health() == NodeHealth.SILENT;
         return late && last != null && clock.nanoTime() - last.atNanos() < RELAPSE.toNanos()
                 ? shorter(last.interval().multipliedBy(2), limits.probeMax())
                 : limits.probeFirst();
@@ -182,12 +182,12 @@ final class Prober {
                 watches.remove(node);
                 return;
             }
-            if (node.standing() == Standing.WELL) {
+            if (node.health() == NodeHealth.WELL) {
                 watches.remove(node);
                 synchronized (watch) {
                     recoveries.put(node, new Recovery(watch.interval, clock.nanoTime()));
                 }
-                if (node.standing() != Standing.WELL) {
+                if (node.health() != NodeHealth.WELL) {
                     watch(node); // the node has failed again between the two checks
                 }
                 return;
@@ -201,7 +201,7 @@ final class Prober {
     /** @param done runs after the result has been handled, even if the listener throws */
     private void ask(Node node, Duration timeout, Runnable done) {
         long since = clock.nanoTime();
-        boolean silent = node.standing() == Standing.SILENT;
+        boolean silent = node.health() == NodeHealth.SILENT;
         Duration connecting = longer(timeout, limits.connectTimeout());
         (silent ? node.connectAnew(connecting) : node.connect(connecting))
                 .thenCompose(transport -> put(node, transport, timeout, silent))
@@ -233,7 +233,7 @@ final class Prober {
         return !anew
                 ? answer
                 : answer.whenComplete((given, fault) -> {
-                    if (fault == null && node.standing() == Standing.SILENT) {
+                    if (fault == null && node.health() == NodeHealth.SILENT) {
                         node.adopt(transport);
                     } else {
                         transport.close();

@@ -190,13 +190,7 @@ final class RegistrationScheduler {
     private void reported(Step step, Reply reply, long now) {
         Optional<Epoch> given = reply.field(ExtensionFields.EPOCH).map(text -> new Epoch(Long.parseLong(text)));
         if (given.isEmpty()) {
-            failed(
-                    step,
-                    refused(
-                            "without an epoch: another broker has taken this one's place",
-                            reply),
-                    true,
-                    now);
+            failed(step, refused("without an epoch: another broker has taken this one's place", reply), true, now);
             return;
         }
         epoch = given.get();

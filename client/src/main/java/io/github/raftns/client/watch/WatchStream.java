@@ -287,7 +287,8 @@ final class WatchStream {
             boolean again;
             synchronized (WatchStream.this) {
                 asking = false;
-                silenceNanosMax = keepalive(reply).multipliedBy(2).plus(ASK_TIMEOUT).toNanos();
+                silenceNanosMax =
+                        keepalive(reply).multipliedBy(2).plus(ASK_TIMEOUT).toNanos();
                 again = !wanted.equals(next.wanted());
             }
             if (before != null) {

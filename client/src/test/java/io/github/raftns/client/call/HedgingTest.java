@@ -2,7 +2,7 @@ package io.github.raftns.client.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.rpc.model.HostPort;
@@ -94,11 +94,11 @@ class HedgingTest {
         CompletableFuture<Reply> one = scene.read();
         scene.advance(5);
         assertThat(one).isCompleted();
-        assertThat(scene.standing(slow)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(slow)).isEqualTo(NodeHealth.WELL);
         CompletableFuture<Reply> two = scene.read();
         scene.advance(5);
         assertThat(two).isCompleted();
-        assertThat(scene.standing(slow)).isEqualTo(Standing.SILENT);
+        assertThat(scene.health(slow)).isEqualTo(NodeHealth.SILENT);
 
         int before = slow.requests.size();
         for (int i = 0; i < 100; i++) {
@@ -107,12 +107,12 @@ class HedgingTest {
         assertThat(slow.requests).hasSize(before);
 
         scene.advance(500);
-        assertThat(scene.standing(slow)).as("its answers came late").isEqualTo(Standing.SLOW);
+        assertThat(scene.health(slow)).as("its answers came late").isEqualTo(NodeHealth.SLOW);
         scene.advance(20_000);
-        assertThat(scene.standing(slow)).as("answers, but no quicker").isEqualTo(Standing.SLOW);
+        assertThat(scene.health(slow)).as("answers, but no quicker").isEqualTo(NodeHealth.SLOW);
         slow.delay = Duration.ZERO;
         scene.advance(7_000);
-        assertThat(scene.standing(slow)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(slow)).isEqualTo(NodeHealth.WELL);
     }
 
     /** After a busy time of all nodes, say. */
@@ -126,7 +126,7 @@ class HedgingTest {
             scene.read();
             scene.read();
             scene.advance(20);
-            assertThat(scene.standing(next)).isEqualTo(Standing.SLOW);
+            assertThat(scene.health(next)).isEqualTo(NodeHealth.SLOW);
             slow.add(next);
         }
         ScriptedNode home = scene.home();
@@ -137,7 +137,7 @@ class HedgingTest {
         scene.read();
         scene.advance(25);
 
-        assertThat(scene.standing(home)).isEqualTo(Standing.SILENT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.SILENT);
     }
 
     @Test
@@ -215,7 +215,7 @@ class HedgingTest {
         scene.read();
         scene.advance(5);
         while (scene.calls.budget().take()) {
-            assertThat(scene.standing(leader)).isEqualTo(Standing.SILENT);
+            assertThat(scene.health(leader)).isEqualTo(NodeHealth.SILENT);
         }
         for (int i = 0; i < 100; i++) {
             assertThat(scene.read()).isCompleted();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.rpc.message.ExtensionFields;
@@ -140,7 +140,7 @@ class ReadsTest {
         assertThat(scene.first.requests.size() + scene.second.requests.size())
                 .as("reads that are turned away go elsewhere from then on")
                 .isLessThan(5);
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test
@@ -206,7 +206,7 @@ class ReadsTest {
         ScriptedNode home = scene.home();
         home.stamping = false;
         assertThat(scene.home()).isNotSameAs(home);
-        assertThat(scene.standing(home)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.LEFT);
     }
 
     @Test
@@ -223,11 +223,11 @@ class ReadsTest {
         ScriptedNode home = scene.home();
         home.loseLeader();
         assertThat(scene.home()).isNotSameAs(home);
-        assertThat(scene.standing(home)).isEqualTo(Standing.ADRIFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.ADRIFT);
 
         home.follow(scene.others(home).get(0));
         scene.advance(200);
-        assertThat(scene.standing(home)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test
@@ -235,7 +235,7 @@ class ReadsTest {
         ScriptedNode home = scene.home();
         home.ageMillis = 10_001;
         assertThat(scene.home()).isNotSameAs(home);
-        assertThat(scene.standing(home)).isEqualTo(Standing.ADRIFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.ADRIFT);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.ScriptedRoutes;
 import io.github.raftns.client.testing.ScriptedSessions;
@@ -104,7 +104,7 @@ class UnderFireIT {
             Waits.await()
                     .until(() -> client.cluster().nodes().stream()
                             .anyMatch(node -> node.address().equals(follower.node.address)
-                                    && !node.standing().isBetterThan(Standing.SILENT)));
+                                    && !node.health().isBetterThan(NodeHealth.SILENT)));
 
             leader.node.holding = true;
             CompletableFuture<Void> write = CompletableFuture.runAsync(() -> client.putKv("n", "k", "second"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.cluster.Node;
 import io.github.raftns.client.cluster.NodeSelector;
 import io.github.raftns.client.testing.Scene;
@@ -92,7 +92,7 @@ class WritesTest {
         assertThat(write.join().maybeApplied())
                 .as("the first attempt may have been executed")
                 .isTrue();
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.LEFT);
         assertThat(scene.by(scene.write())).isNotSameAs(scene.first);
     }
 
@@ -102,7 +102,7 @@ class WritesTest {
         CompletableFuture<Reply> hurried = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMillis(300)));
         scene.advance(150);
         assertThat(hurried).isCompleted();
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.SILENT);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.SILENT);
         assertThat(scene.by(scene.write())).isNotSameAs(scene.first);
     }
 
@@ -126,7 +126,7 @@ class WritesTest {
         scene.first.holding = true;
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(returnsAfterMillis);
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
         scene.second.behave();
         scene.advance(20_000);
         assertThat(scene.by(write)).isSameAs(scene.second);
@@ -138,7 +138,7 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(19_000);
         assertThat(write).isNotDone();
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
         assertThat(scene.second.requests).isEmpty();
     }
 
@@ -151,8 +151,8 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.write();
         scene.advance(2_500);
         assertThat(write).isNotDone();
-        assertThat(scene.standing(scene.second)).isEqualTo(Standing.WELL);
-        assertThat(scene.standing(scene.third)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.second)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test

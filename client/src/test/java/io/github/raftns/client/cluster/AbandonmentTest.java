@@ -3,7 +3,7 @@ package io.github.raftns.client.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.Freshness;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
@@ -27,10 +27,10 @@ class AbandonmentTest {
         home.silent = true;
         scene.read();
         scene.advance(999);
-        assertThat(scene.standing(home)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
         assertThat(scene.net.connections(home)).isEqualTo(1);
         scene.advance(1);
-        assertThat(scene.standing(home)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.LEFT);
         assertThat(scene.net.connections(home)).isZero();
 
         int asked = home.requests.size();
@@ -47,7 +47,7 @@ class AbandonmentTest {
         scene.first.refusing = true;
         scene.net.cut(scene.first);
         scene.advance(60_000);
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.LEFT);
         ScriptedNode next = scene.home();
         scene.first.refusing = false;
         next.refusing = true;
@@ -55,7 +55,7 @@ class AbandonmentTest {
         scene.read();
         scene.advance(200);
 
-        assertThat(scene.standing(scene.first)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test
@@ -65,19 +65,19 @@ class AbandonmentTest {
         home.silent = true;
         scene.calls.call(hurried);
         scene.advance(100);
-        assertThat(scene.standing(home)).isEqualTo(Standing.SILENT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.SILENT);
         assertThat(scene.home()).isNotSameAs(home);
         assertThat(scene.net.connections(home)).isPositive();
         home.silent = false;
         scene.advance(500);
-        assertThat(scene.standing(home)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
         assertThat(scene.events).noneMatch(event -> event.contains("LEFT"));
 
         ScriptedNode next = scene.home();
         next.silent = true;
         scene.calls.call(hurried);
         scene.advance(1_100);
-        assertThat(scene.standing(next)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(next)).isEqualTo(NodeHealth.LEFT);
     }
 
     @Test
@@ -103,12 +103,12 @@ class AbandonmentTest {
         gone.silent = true;
         scene.write();
         scene.advance(1_000);
-        assertThat(scene.standing(gone)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(gone)).isEqualTo(NodeHealth.LEFT);
         scene.advance(60_000);
-        assertThat(scene.standing(gone)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(gone)).isEqualTo(NodeHealth.LEFT);
         gone.silent = false;
         scene.advance(7_500);
-        assertThat(scene.standing(gone)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(gone)).isEqualTo(NodeHealth.WELL);
         assertThat(scene.by(scene.write())).isSameAs(gone);
     }
 
@@ -117,7 +117,7 @@ class AbandonmentTest {
         ScriptedNode idle = scene.others(scene.home()).get(0);
         idle.silent = true;
         scene.advance(20_000);
-        assertThat(scene.standing(idle)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(idle)).isEqualTo(NodeHealth.LEFT);
     }
 
     @Test
@@ -169,7 +169,7 @@ class AbandonmentTest {
         alone.net.cut(alone.first);
         alone.advance(5);
         assertThat(alone.by(read)).isSameAs(alone.first);
-        assertThat(alone.standing(alone.first)).isEqualTo(Standing.WELL);
+        assertThat(alone.health(alone.first)).isEqualTo(NodeHealth.WELL);
     }
 
     /** As by a network that drops what it does not know any more. */

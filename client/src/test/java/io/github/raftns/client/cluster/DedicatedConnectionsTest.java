@@ -3,7 +3,7 @@ package io.github.raftns.client.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.cluster.Connections.Target;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
@@ -38,9 +38,9 @@ class DedicatedConnectionsTest {
         assertThat(pinned.lost()).isNotDone();
         scene.advance(100);
         assertThat(answer).isCompletedExceptionally();
-        assertThat(scene.standing(node)).isEqualTo(Standing.SILENT);
+        assertThat(scene.health(node)).isEqualTo(NodeHealth.SILENT);
         scene.advance(1_000);
-        assertThat(scene.standing(node)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(node)).isEqualTo(NodeHealth.LEFT);
         assertThat(pinned.lost()).isCompletedWithValue("the node does not answer");
         assertThat(node(open(Target.WELL))).isNotSameAs(node);
     }
@@ -51,7 +51,7 @@ class DedicatedConnectionsTest {
         ScriptedNode node = node(pinned);
         node.silent = true;
         pinned.abandon("it sent no news for a minute");
-        assertThat(scene.standing(node)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(node)).isEqualTo(NodeHealth.LEFT);
         assertThat(pinned.lost()).isCompleted();
     }
 
@@ -64,7 +64,7 @@ class DedicatedConnectionsTest {
         scene.advance(20_000);
         DedicatedConnection pinned = open(Target.WELL);
         pinned.abandon("it sent no news for a minute");
-        assertThat(scene.standing(scene.third)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.github.raftns.client.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
@@ -28,7 +28,7 @@ class MembershipTest {
     void discoveredMembersAreProbedAtOnceIncludingTheLeader() {
         scene.start(scene.second.address);
         scene.advance(1_000);
-        scene.nodes.forEach(node -> assertThat(scene.standing(node)).isEqualTo(Standing.WELL));
+        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.WELL));
     }
 
     /** A change is with one node at a time, so the first one must not go to whoever is named first. */
@@ -61,7 +61,7 @@ class MembershipTest {
         int asked = scene.third.probes.size();
         scene.advance(120_000);
         assertThat(scene.third.probes).hasSize(asked);
-        assertThat(scene.standing(fourth)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(fourth)).isEqualTo(NodeHealth.WELL);
     }
 
     @Test
@@ -116,11 +116,11 @@ class MembershipTest {
         learner.refusing = true;
         ScriptedNode.cluster(scene.first, scene.second, scene.third, learner);
         scene.advance(20_000);
-        assertThat(scene.standing(learner)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(learner)).isEqualTo(NodeHealth.LEFT);
 
         learner.refusing = false;
         scene.advance(10_000);
-        assertThat(scene.standing(learner)).isEqualTo(Standing.WELL);
+        assertThat(scene.health(learner)).isEqualTo(NodeHealth.WELL);
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
 
         scene.nodes.forEach(voter -> voter.refusing = true);
@@ -191,7 +191,7 @@ class MembershipTest {
             assertThat(write).isDone();
             assertThat(lost.requests).isEmpty();
             assertThat(scene.cluster.history().seen().value()).isLessThan(1_000);
-            assertThat(scene.standing(lost)).isEqualTo(Standing.LEFT);
+            assertThat(scene.health(lost)).isEqualTo(NodeHealth.LEFT);
         }
     }
 

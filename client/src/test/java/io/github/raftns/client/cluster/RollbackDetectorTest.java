@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
@@ -80,7 +80,7 @@ class RollbackDetectorTest {
 
         assertThat(scene.by(scene.read())).isIn(scene.nodes);
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
-        scene.nodes.forEach(node -> assertThat(scene.standing(node)).isEqualTo(Standing.WELL));
+        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.WELL));
     }
 
     @Test

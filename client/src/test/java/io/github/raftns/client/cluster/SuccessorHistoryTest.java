@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
@@ -115,7 +115,7 @@ class SuccessorHistoryTest {
         ScriptedNode.cluster(scene.third);
 
         assertThat(historyAfter(120_000)).isEqualTo("old");
-        assertThat(scene.standing(scene.third)).isEqualTo(Standing.LEFT);
+        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.LEFT);
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.Member;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Calls;
 import io.github.raftns.client.call.Reply;
@@ -112,12 +112,12 @@ public final class Scene {
         return nodes.stream().filter(other -> other != node).toList();
     }
 
-    public Standing standing(ScriptedNode node) {
+    public NodeHealth health(ScriptedNode node) {
         return cluster.view().nodes().stream()
                 .filter(view -> view.address().equals(node.address))
                 .findFirst()
                 .orElseThrow()
-                .standing();
+                .health();
     }
 
     public List<HostPort> addresses() {
@@ -135,7 +135,7 @@ public final class Scene {
         }
 
         @Override
-        public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+        public void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
             events.add(node.host() + " " + before + " > " + now + ": " + reason);
         }
 

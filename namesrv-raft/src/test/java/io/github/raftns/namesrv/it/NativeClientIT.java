@@ -8,9 +8,9 @@ import io.github.raftns.client.api.Answer;
 import io.github.raftns.client.api.ClusterView;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -121,7 +121,7 @@ class NativeClientIT {
             assertThat(view.members()).hasSize(3);
             assertThat(view.leader().orElseThrow().id()).isEqualTo(Integer.toString(cluster.leader()));
             assertThat(view.nodes()).hasSize(3).allSatisfy(node -> {
-                assertThat(node.standing()).isEqualTo(Standing.WELL);
+                assertThat(node.health()).isEqualTo(NodeHealth.WELL);
                 assertThat(view.lag(node)).isLessThan(10);
             });
         });

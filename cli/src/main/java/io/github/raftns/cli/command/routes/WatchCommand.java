@@ -5,7 +5,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.ClusterListener;
-import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.api.NodeHealth;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.SystemTime;
@@ -76,7 +76,7 @@ public final class WatchCommand implements Callable<Integer> {
     private static ClusterListener notes(Consumer<String> note) {
         return new ClusterListener() {
             @Override
-            public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+            public void healthChanged(HostPort node, NodeHealth before, NodeHealth now, String reason) {
                 if (before.isUsable() != now.isUsable()) {
                     note.accept(node + (now.isUsable() ? " answers again" : " is down: " + reason));
                 }

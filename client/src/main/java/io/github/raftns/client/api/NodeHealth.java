@@ -16,7 +16,7 @@ package io.github.raftns.client.api;
  *          unreachable, or not a node of this cluster
  * </pre>
  */
-public enum Standing {
+public enum NodeHealth {
     WELL,
     NEW,
     SLOW,
@@ -29,7 +29,7 @@ public enum Standing {
         return this != LEFT;
     }
 
-    public boolean isBetterThan(Standing other) {
+    public boolean isBetterThan(NodeHealth other) {
         return compareTo(other) < 0;
     }
 }

@@ -1,7 +1,7 @@
 package io.github.raftns.client.registration;
 
 /** Says whether the cluster has confirmed that a broker was unregistered. */
-public enum Farewell {
+public enum UnregisterResult {
     /** Confirmed: the broker is in no route any more. */
     HEARD,
     /**
