@@ -204,8 +204,9 @@ class NsStatusIT {
 
     @Test
     void nodesOfDifferentClustersAreAFinding() {
-        cluster.node(2).status =
-                cluster.node(2).status.toBuilder().setConfiguredClusterId("cluster-b").build();
+        cluster.node(2).status = cluster.node(2).status.toBuilder()
+                .setConfiguredClusterId("cluster-b")
+                .build();
 
         Ns ns = Ns.ask(cluster.all(), "status");
 
@@ -239,7 +240,8 @@ class NsStatusIT {
 
     @Test
     void nodesOfDifferentHistoriesAreAFinding() {
-        cluster.node(3).status = cluster.node(3).status.toBuilder().setClusterId("h2").build();
+        cluster.node(3).status =
+                cluster.node(3).status.toBuilder().setClusterId("h2").build();
 
         Ns ns = Ns.ask(cluster.all(), "status");
 

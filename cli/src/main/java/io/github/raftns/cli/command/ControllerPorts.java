@@ -14,9 +14,8 @@ public final class ControllerPorts {
     private final List<NodeStatus> off;
 
     public ControllerPorts(Survey survey) {
-        List<NodeStatus> nodes = survey.present().stream()
-                .map(Survey.Present::status)
-                .toList();
+        List<NodeStatus> nodes =
+                survey.present().stream().map(Survey.Present::status).toList();
         on = nodes.stream().filter(node -> node.getControllerPort() != 0).toList();
         off = nodes.stream().filter(node -> node.getControllerPort() == 0).toList();
     }

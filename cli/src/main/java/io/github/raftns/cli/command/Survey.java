@@ -284,9 +284,8 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
             return Optional.empty();
         }
         List<String> histories = new ArrayList<>();
-        nodesByHistory.forEach((history, ids) -> histories.add(history
-                + (ids.size() == 1 ? " on node " : " on nodes ")
-                + String.join(", ", ids)));
+        nodesByHistory.forEach((history, ids) ->
+                histories.add(history + (ids.size() == 1 ? " on node " : " on nodes ") + String.join(", ", ids)));
         return Optional.of("the nodes belong to different histories and do not share their state: "
                 + String.join("; ", histories) + "; their logs say why");
     }

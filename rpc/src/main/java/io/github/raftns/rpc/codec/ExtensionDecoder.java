@@ -45,8 +45,8 @@ final class ExtensionDecoder {
         if (asked == null || asked.equals(ReadFreshness.LOCAL_VALUE)) {
             return ReadFreshness.LOCAL;
         }
-        Duration timeout =
-                Duration.ofMillis(number(fields, ExtensionFields.READ_TIMEOUT, ReadFreshness.DEFAULT_TIMEOUT.toMillis()));
+        Duration timeout = Duration.ofMillis(
+                number(fields, ExtensionFields.READ_TIMEOUT, ReadFreshness.DEFAULT_TIMEOUT.toMillis()));
         return asked.equals(ReadFreshness.LINEARIZABLE_VALUE)
                 ? ReadFreshness.linearizable(timeout)
                 : ReadFreshness.atLeast(number(fields, ExtensionFields.READ, 0), timeout);

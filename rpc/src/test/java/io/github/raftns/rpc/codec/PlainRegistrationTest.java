@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
@@ -70,7 +71,7 @@ class PlainRegistrationTest {
                                 new Permission(permissions[random.nextInt(variety)]),
                                 systemFlags[random.nextInt(variety)]),
                         null,
-                        random.nextInt(3) == 0))
+                        random.nextInt(3) == 0 ? OrderMark.FIFO : null))
                 .toList();
         FilterServers filters = random.nextBoolean()
                 ? FilterServers.UNSAID

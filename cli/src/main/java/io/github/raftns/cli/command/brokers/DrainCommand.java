@@ -88,8 +88,9 @@ public final class DrainCommand implements Callable<Integer> {
         if (dryRun && waiting.isGiven()) {
             throw new ParameterException(spec.commandLine(), "--dry-run does not drain, so it cannot wait");
         }
-        try (BrokerConnector brokers =
-                        waiting.isGiven() ? security.longTimeoutConnector(ns.timeout()) : security.connector(ns.timeout());
+        try (BrokerConnector brokers = waiting.isGiven()
+                        ? security.longTimeoutConnector(ns.timeout())
+                        : security.connector(ns.timeout());
                 Nodes nodes = ns.connect()) {
             List<HostPort> leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
             NameServers servers = nodes.nameServers(leaderFirst);

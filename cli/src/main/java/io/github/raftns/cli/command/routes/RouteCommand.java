@@ -156,8 +156,7 @@ public final class RouteCommand implements Callable<Integer> {
 
     private void printOrderMarks(Set<String> marks) {
         if (marks.size() > 1) {
-            ns.note(
-                    "the nodes disagree on whether the topic is ordered; some may lag, see: ns status");
+            ns.note("the nodes disagree on whether the topic is ordered; some may lag, see: ns status");
         } else {
             marks.forEach(mark -> ExplainCommand.printOrderMark(ns, mark));
         }

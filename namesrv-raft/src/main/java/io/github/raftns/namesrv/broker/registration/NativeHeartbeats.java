@@ -32,7 +32,8 @@ final class NativeHeartbeats {
      * @param timeoutMillis the heartbeat timeout that the broker asked for, or 0 for the default
      */
     static void suggestInterval(RouteView view, long timeoutMillis, SortedMap<String, String> fields) {
-        fields.put(ExtensionFields.HEARTBEAT_INTERVAL, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
+        fields.put(
+                ExtensionFields.HEARTBEAT_INTERVAL, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
     }
 
     static long intervalMillis(int brokers, long timeoutMillis) {

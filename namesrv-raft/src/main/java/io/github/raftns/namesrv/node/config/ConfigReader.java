@@ -259,8 +259,7 @@ public final class ConfigReader {
             values.warn("this node starts empty in " + path + ", because " + withData.get(0)
                     + " belongs to a node with another listenPort; if that was this node, set raft.dataDir to it");
         }
-        return new ChosenDirectory(
-                values.derived(Settings.DATA_DIR, path, "raft.nodeId"), Optional.of(owner));
+        return new ChosenDirectory(values.derived(Settings.DATA_DIR, path, "raft.nodeId"), Optional.of(owner));
     }
 
     /** Java writes the names of files in the locale's encoding, and RocksDB always in UTF-8. */

@@ -23,8 +23,8 @@ final class Overrides {
     static final String DEFAULT_DATA_DIR = PREFIX + "DEFAULT_DATA_DIR";
 
     /** The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts. */
-    private static final Set<String> OF_SCRIPTS = Set.of(
-            "BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH");
+    private static final Set<String> OF_SCRIPTS =
+            Set.of("BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH");
 
     /** Matches {@code NAME=value} for what Kubernetes sets for a Service named {@code raftns} or {@code raftns-*}. */
     private static final Pattern OF_KUBERNETES = Pattern.compile(

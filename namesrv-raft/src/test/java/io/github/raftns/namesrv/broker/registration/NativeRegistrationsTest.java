@@ -181,7 +181,9 @@ class NativeRegistrationsTest {
 
         Response answer = update(BROKER.versioned(2).with("t3"), 1);
 
-        assertThat(answer.extFields()).containsEntry(ExtensionFields.EPOCH, "1").containsKey(ExtensionFields.HEARTBEAT_INTERVAL);
+        assertThat(answer.extFields())
+                .containsEntry(ExtensionFields.EPOCH, "1")
+                .containsKey(ExtensionFields.HEARTBEAT_INTERVAL);
         assertThat(topics()).containsExactly("t1", "t2", "t3");
         assertThat(node.ask(new QueryDataVersionRequest(BROKER.identity(), Brokers.version(2)), named(1))
                         .answer()

@@ -29,7 +29,6 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.time.Timers;
-import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
@@ -49,7 +48,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**

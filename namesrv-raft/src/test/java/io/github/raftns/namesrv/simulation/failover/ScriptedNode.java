@@ -140,9 +140,7 @@ final class ScriptedNode {
                     member,
                     timeout,
                     Optional.empty(),
-                    node -> node.failover()
-                            .answer(call)
-                            .thenApply(Optional::of));
+                    node -> node.failover().answer(call).thenApply(Optional::of));
         }
 
         private <T> CompletionStage<T> call(
