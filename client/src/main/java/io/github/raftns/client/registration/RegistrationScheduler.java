@@ -190,13 +190,7 @@ final class RegistrationScheduler {
     private void reported(Step step, Reply reply, long now) {
         Optional<Epoch> given = reply.field(ExtensionFields.EPOCH).map(text -> new Epoch(Long.parseLong(text)));
         if (given.isEmpty()) {
-            failed(
-                    step,
-                    refused(
-                            "without an epoch: another broker has taken this one's place, or the node is of an older release",
-                            reply),
-                    true,
-                    now);
+            failed(step, refused("without an epoch: another broker has taken this one's place", reply), true, now);
             return;
         }
         epoch = given.get();
@@ -214,7 +208,7 @@ final class RegistrationScheduler {
     }
 
     private void succeeded(Reply reply, long now) {
-        interval = reply.field(ExtensionFields.BEAT)
+        interval = reply.field(ExtensionFields.HEARTBEAT_INTERVAL)
                 .map(text -> within(Duration.ofMillis(Long.parseLong(text))))
                 .orElse(interval);
         heartbeat.succeeded(now + interval.toNanos());

@@ -74,13 +74,13 @@ class LongOutageTest {
             for (int second = 0; second < 20; second++) {
                 scene.time.advance(Duration.ofSeconds(1));
                 assertThat(registration.status().acknowledgedAgo().orElseThrow())
-                        .as("since the last acknowledged beat")
+                        .as("since the last acknowledged heartbeat")
                         .isLessThan(Duration.ofSeconds(10));
             }
             hung.silent = false;
         }
         assertThat(registrar.epoch).isOne();
-        assertThat(registration.leave(Duration.ofSeconds(5))).isCompletedWithValue(Farewell.HEARD);
+        assertThat(registration.leave(Duration.ofSeconds(5))).isCompletedWithValue(UnregisterResult.HEARD);
     }
 
     private void dns(boolean works) {

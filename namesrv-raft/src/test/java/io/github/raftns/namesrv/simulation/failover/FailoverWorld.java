@@ -29,7 +29,6 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.time.Timers;
-import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
@@ -49,7 +48,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -81,9 +79,6 @@ final class FailoverWorld extends ModelWorld {
 
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
-
-    /** Lets a test change what the nodes tell each other. */
-    UnaryOperator<FailoverAnswer> answers = answer -> answer;
 
     private final Queue<Runnable> tasksOfEventLoops = new ArrayDeque<>();
     private boolean eventLoopsLag;
