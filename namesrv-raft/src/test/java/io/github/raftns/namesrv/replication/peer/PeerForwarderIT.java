@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -69,7 +70,7 @@ class PeerForwarderIT implements LeaderApi {
                 other,
                 UUID.randomUUID(),
                 Set.of(),
-                level,
+                Membership.NEWEST_FEATURE_LEVEL,
                 directory,
                 ReplicationTiming.electing(TIMEOUT),
                 ReplicationLimits.DEFAULT);
