@@ -248,12 +248,14 @@ final class NodeGauges {
                 "raftns.disk.sync.seconds",
                 "Time of the fastest of the last three probe writes with an fsync in the data directory",
                 () -> parts.syncs.syncTime().toNanos() / 1e9);
-        Supplier<Number> certificateExpiry = () ->
-                parts.security.remoting.notAfter().map(Instant::getEpochSecond).orElse(0L);
         metrics.gauge(
                 "raftns.tls.certificate.expiry.timestamp.seconds",
                 "Expiry of the TLS certificate in Unix seconds; 0 while there is none",
-                certificateExpiry);
+                () -> parts.security
+                        .remoting
+                        .notAfter()
+                        .map(Instant::getEpochSecond)
+                        .orElse(0L));
     }
 
     private static void registerSecurity(NodeMetrics metrics, MetricsRegistry registry, NodeSecurity security) {

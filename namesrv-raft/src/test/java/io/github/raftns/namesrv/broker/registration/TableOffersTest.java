@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -16,11 +17,14 @@ import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -284,6 +288,26 @@ class TableOffersTest {
         answerOffer(outcome);
 
         assertThat(call.answer().code()).isZero();
+    }
+
+    @Test
+    void aTableThatOmitsAStoredTopicIsParsedByTheFollowerToo() {
+        for (TestNode node : List.of(leader, follower)) {
+            node.log.append(new ChangeSettings(
+                    new TreeMap<>(Map.of(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION, true)), false));
+        }
+        registerWithBoth();
+        Brokers smaller = BROKER.versioned(2)
+                .with(BROKER.topics().subList(1, BROKER.topics().size()));
+
+        follower.register(smaller);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(smaller);
+        leader.time.advance(Duration.ZERO);
+        answerOffer(outcome);
+
+        assertThat(outcome).isCompletedWithValue(PendingTables.NOT_STORED);
+        assertThat(follower.forwarder.forwarded().get(last()).intent()).isInstanceOf(LeaderRequest.Register.class);
     }
 
     @Test
