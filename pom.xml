@@ -64,11 +64,10 @@
     <jctools.version>4.0.7</jctools.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <jna.version>5.19.1</jna.version>
-    <guava.version>33.8.0-jre</guava.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
-    <!-- Former releases have 10.10, which must be able to read this version's files. -->
+    <!-- The former release's RocksDB must be able to read the files that this one writes. Run DowngradeE2E. -->
     <rocksdb.version>11.14.0</rocksdb.version>
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -115,12 +114,12 @@
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
-    <license-maven-plugin.version>2.10.0</license-maven-plugin.version>
+    <license-maven-plugin.version>2.11.1</license-maven-plugin.version>
     <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
-    <protobuf-maven-plugin.version>5.1.12</protobuf-maven-plugin.version>
-    <exec-maven-plugin.version>3.8.0</exec-maven-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <flatten-maven-plugin.version>1.10.2</flatten-maven-plugin.version>
@@ -243,6 +242,13 @@
         <groupId>com.alipay.sofa.common</groupId>
         <artifactId>sofa-common-tools</artifactId>
         <version>${sofa-common-tools.version}</version>
+        <exclusions>
+          <!-- Only its cache of configuration values needs Guava, and neither Bolt nor Hessian uses that. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.alipay.sofa</groupId>
@@ -273,17 +279,6 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
@@ -624,6 +619,7 @@
                     <exclude>com.alibaba.fastjson2:*</exclude>
                     <exclude>log4j:log4j</exclude>
                     <exclude>com.caucho:hessian</exclude>
+                    <exclude>com.google.guava:guava</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>
