@@ -4,7 +4,7 @@ package io.github.raftns.store;
  * Signals that the storage failed through a disk error, corruption or a full disk. It halts the node, since a node
  * that went on could diverge.
  */
-public final class StoreFault extends RuntimeException {
+public sealed class StoreFault extends RuntimeException permits FileTooNew {
     private static final long serialVersionUID = 1L;
 
     public StoreFault(String what, Throwable cause) {

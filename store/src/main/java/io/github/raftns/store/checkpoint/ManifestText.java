@@ -1,5 +1,6 @@
 package io.github.raftns.store.checkpoint;
 
+import io.github.raftns.store.FileTooNew;
 import io.github.raftns.store.StoreFault;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -48,8 +49,11 @@ final class ManifestText {
     /** @throws StoreFault when the bytes are not a manifest of a known format version */
     static Manifest parse(byte[] bytes) {
         List<String> lines = lines(bytes);
-        checkVersion(lines.get(0));
         int last = lines.size() - 1;
+        if (lines.get(last).startsWith(CHECKSUM + " ")) {
+            checkSum(lines.get(last), bytes); // a flipped bit must not pass for a later version
+        }
+        checkVersion(lines.get(0));
         if (last < LINES_BEFORE_FILES) {
             throw new StoreFault("the manifest ends early, after " + lines.size() + " lines");
         }
@@ -85,15 +89,18 @@ final class ManifestText {
         return List.of(text.substring(0, text.length() - 1).split("\n", -1));
     }
 
-    /** Runs before the checksum test, so that a later format with another checksum is not reported as damaged. */
+    /** A later format may have another kind of checksum, but must then give its last line another name. */
     private static void checkVersion(String line) {
         String version = line.startsWith(TITLE + " ") ? line.substring(TITLE.length() + 1) : null;
         if (version == null) {
             throw new StoreFault("the manifest does not start with " + TITLE);
         }
         if (!version.equals(Integer.toString(Manifest.FORMAT_VERSION))) {
-            throw new StoreFault("the manifest has format version " + version + ", this program knows "
-                    + Manifest.FORMAT_VERSION + " alone");
+            String finding =
+                    "has format version " + version + ", this program knows " + Manifest.FORMAT_VERSION + " alone";
+            throw version.matches("[1-9][0-9]{0,8}") && Integer.parseInt(version) > Manifest.FORMAT_VERSION
+                    ? new FileTooNew("the manifest", "it " + finding)
+                    : new StoreFault("the manifest " + finding);
         }
     }
 

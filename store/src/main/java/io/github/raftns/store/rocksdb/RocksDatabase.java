@@ -43,7 +43,7 @@ final class RocksDatabase implements AutoCloseable {
             return openOwned(directory, settings, natives);
         } catch (RocksDBException e) {
             natives.close();
-            throw new StoreFault("cannot open the store at " + directory + ": " + explained(e), e);
+            throw RocksFormat.fault(directory, "cannot open the store at " + directory + ": " + explained(e), e);
         }
     }
 
@@ -76,7 +76,7 @@ final class RocksDatabase implements AutoCloseable {
             return new RocksDatabase(directory, natives, db, handles.get(1));
         } catch (RocksDBException e) {
             natives.close();
-            throw new StoreFault("cannot read the store at " + directory + ": " + e.getMessage(), e);
+            throw RocksFormat.fault(directory, "cannot read the store at " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -121,7 +121,8 @@ final class RocksDatabase implements AutoCloseable {
 
     StoreFault fault(String operation, RocksDBException e) {
         String status = e.getStatus() == null ? "" : " [" + e.getStatus().getCodeString() + "]";
-        return new StoreFault("cannot " + operation + " the store at " + directory + ": " + e.getMessage() + status, e);
+        return RocksFormat.fault(
+                directory, "cannot " + operation + " the store at " + directory + ": " + e.getMessage() + status, e);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
@@ -14,6 +15,7 @@ import org.rocksdb.util.Environment;
 /** Loads RocksDB's native library before anything else of it is touched, and says what to do when that fails. */
 public final class RocksLibrary {
     private static final String PREFIX = "raftns-rocksdb";
+    private static final Pattern SYSTEM_LIBRARY = Pattern.compile("libstdc\\+\\+|libgcc_s|GLIBC|CXXABI");
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private RocksLibrary() {}
@@ -46,12 +48,19 @@ public final class RocksLibrary {
             RocksDB.loadLibrary();
             LOADED.set(true);
         } catch (UnsatisfiedLinkError | IOException | RuntimeException e) {
-            throw new StoreFault(
-                    "cannot load RocksDB's native library: " + e + "; it is unpacked below java.io.tmpdir"
-                            + parent.map(other -> " or else " + other).orElse("")
-                            + ", which must be writable and not mounted noexec",
-                    e);
+            throw new StoreFault("cannot load RocksDB's native library: " + e + "; " + advice(e, parent), e);
         }
+    }
+
+    /** Tells a system library that is missing or too old, which the dynamic linker names, from an unfit directory. */
+    static String advice(Throwable failure, Optional<Path> parent) {
+        if (SYSTEM_LIBRARY.matcher(failure.toString()).find()) {
+            return "it needs libstdc++ with GLIBCXX_3.4.22 and CXXABI_1.3.11, and glibc 2.17 or musl;"
+                    + " install or upgrade the library that the error names";
+        }
+        return "it is unpacked below java.io.tmpdir"
+                + parent.map(other -> " or else " + other).orElse("")
+                + ", which must be writable and not mounted noexec";
     }
 
     /**

@@ -35,6 +35,9 @@ final class RocksTuning {
 
     static ColumnFamilyOptions rows(RocksSettings settings, NativeObjects owner) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
+                .setFormatVersion(RocksFormat.TABLE_VERSION)
+                // No read uses the hint that keys are evenly spaced, and RocksDB 10 takes it for corruption.
+                .setUniformCvThreshold(-1)
                 .setBlockSize(BLOCK_BYTES)
                 .setBlockCache(owner.own(new LRUCache(settings.blockCacheBytes())))
                 // Indexes and filters stay with the open files. The cache is sharded, and the filter of a file with

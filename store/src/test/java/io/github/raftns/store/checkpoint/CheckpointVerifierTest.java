@@ -179,7 +179,7 @@ class CheckpointVerifierTest {
         assertUnreadable("");
     }
 
-    /** No single flipped bit and no cut goes unnoticed. */
+    /** No single flipped bit and no cut goes unnoticed, or passes for a newer format. */
     @Property(tries = 500)
     void aDamagedManifestIsNeverRead(@ForAll @IntRange(max = 10_000) int where, @ForAll @IntRange(max = 7) int bit) {
         byte[] good = ManifestText.format(SAMPLE);
@@ -187,8 +187,8 @@ class CheckpointVerifierTest {
         flipped[where % good.length] ^= (byte) (1 << bit);
         byte[] cut = Arrays.copyOf(good, where % good.length);
 
-        assertThatThrownBy(() -> ManifestText.parse(flipped)).isInstanceOf(StoreFault.class);
-        assertThatThrownBy(() -> ManifestText.parse(cut)).isInstanceOf(StoreFault.class);
+        assertThatThrownBy(() -> ManifestText.parse(flipped)).isExactlyInstanceOf(StoreFault.class);
+        assertThatThrownBy(() -> ManifestText.parse(cut)).isExactlyInstanceOf(StoreFault.class);
     }
 
     private static void assertUnreadable(String lines) {

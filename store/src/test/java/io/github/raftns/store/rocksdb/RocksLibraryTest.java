@@ -6,9 +6,12 @@ import io.github.raftns.store.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RocksLibraryTest {
     @Test
@@ -23,6 +26,21 @@ class RocksLibraryTest {
                             .contains("cannot load RocksDB's native library")
                             .contains("java.io.tmpdir"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/lib64/libstdc++.so.6: version `GLIBCXX_3.4.22' not found",
+                "libstdc++.so.6: cannot open shared object file: No such file or directory",
+                "/lib64/libc.so.6: version `GLIBC_2.17' not found"
+            })
+    void aSystemLibraryThatIsOldOrMissingIsNotBlamedOnTheDirectory(String linker) {
+        Throwable failure = new UnsatisfiedLinkError("/tmp/librocksdbjni-linux64.so: " + linker);
+
+        assertThat(RocksLibrary.advice(failure, Optional.empty()))
+                .contains("GLIBCXX_3.4.22")
+                .doesNotContain("noexec");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.disk;
 
 import io.github.raftns.store.Disk;
+import io.github.raftns.store.FileTooNew;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +12,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * Signals that a file is missing or does not hold what was written. Every other failure to read, such as missing rights
- * or an I/O error, says nothing about the content and is a {@link StoreFault}.
+ * Signals that a file is missing or does not hold what was written. Every other failure to read, such as missing rights,
+ * an I/O error or a {@link FileTooNew}, shows no harm to the content and is a {@link StoreFault}.
  */
 final class Damage extends Exception {
     private static final long serialVersionUID = 1L;
@@ -38,9 +39,12 @@ final class Damage extends Exception {
         return new Damage(file, "is missing");
     }
 
-    /** @throws StoreFault the argument, if it is not about the content of a file */
+    /** @throws StoreFault the argument, if it does not show damage */
     static Damage from(StoreFault fault) {
-        for (Throwable cause = fault.getCause(); cause != null; cause = cause.getCause()) {
+        for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+            if (cause instanceof FileTooNew) {
+                throw fault;
+            }
             if (cause instanceof IOException && !(cause instanceof NoSuchFileException)) {
                 throw fault;
             }

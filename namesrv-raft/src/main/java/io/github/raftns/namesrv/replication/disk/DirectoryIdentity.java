@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication.disk;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.store.FileTooNew;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -50,8 +51,13 @@ record DirectoryIdentity(UUID clusterId, NodeId node, Optional<UUID> incarnation
         Map<String, String> values = ChecksummedFile.readUnverified(file);
         String format = values.getOrDefault("format", "");
         if (format.matches("[0-9]+") && !format.equals(FORMAT) && !format.equals(FORMAT_ONE)) {
-            throw new DirectoryRefused(
-                    file + " has format '" + format + "', this release reads " + FORMAT_ONE + " and " + FORMAT);
+            if (values.containsKey(ChecksummedFile.CHECKSUM)) {
+                ChecksummedFile.read(file); // a flipped bit must not pass for a newer format
+            }
+            FileTooNew tooNew = new FileTooNew(
+                    file.toString(),
+                    "it has format '" + format + "', this release reads " + FORMAT_ONE + " and " + FORMAT);
+            throw new DirectoryRefused(tooNew.getMessage(), tooNew);
         }
         if (format.equals(FORMAT_ONE) && !values.containsKey(ChecksummedFile.CHECKSUM)) {
             // Without a checksum, only the last line shows that the others are complete.

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.replication.lifecycle.Promise;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.store.Disk;
+import io.github.raftns.store.FileTooNew;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.rocksdb.RocksLibrary;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * Reads all files of a data directory that is not empty, changes none, and decides whether it still holds everything
  * that it has acknowledged. Each part is verified alone and then against the others. A part that is damaged counts as
- * absent afterwards, so that a recovery can use the rest.
+ * absent afterwards, so that a recovery can use the rest. A part that is only too new ends the inspection with a
+ * {@link FileTooNew}, so that nothing heals or recovers the directory.
  */
 final class Inspection implements AutoCloseable {
     private final Layout layout;
@@ -68,14 +70,18 @@ final class Inspection implements AutoCloseable {
         }
     }
 
+    /** @throws FileTooNew as {@link #of} does, for the parts that only this method reads */
     DiskState diskState(Optional<Promise> promise) {
         if (isFormatTwo() && damages.isEmpty()) {
             Optional<StoredState> rows = newestRows(); // may find more damage
             if (damages.isEmpty()) {
+                // No Raft node may start on entries that it could not apply.
+                rows.ifPresent(known -> Replay.of(rows, known.position()).extendedBy(log.orElseThrow()));
                 return describe(Condition.INTACT, lastLog, rows, promise);
             }
         }
         Replay replay = furthestReplay();
+        replay.rows().ifPresent(StoredState::requireKnownLevel);
         if (replay.end().compareTo(lastLog) < 0) {
             damages.add(new Damage(
                     layout.log(),
@@ -208,6 +214,7 @@ final class Inspection implements AutoCloseable {
         }
         OptionalLong term = stored.termAt(synced.index());
         if (term.isEmpty() || (synced.term() != 0 && term.getAsLong() != synced.term())) {
+            StoredLog.requireNoNewerRecord(layout.log());
             throw new Damage(
                     layout.log(),
                     "has lost entries: it had synced entry " + synced.index() + ", but it and " + layout.snapshots()

@@ -5,7 +5,9 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.store.FileTooNew;
 import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.rocksdb.RocksFormat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -75,6 +77,19 @@ final class StoredLog implements AutoCloseable {
         open(directory, WALRecoveryMode.TolerateCorruptedTailRecords).close();
     }
 
+    /**
+     * Checks whether the write-ahead log ends early at a record of a newer RocksDB, which {@link #open} passes over.
+     *
+     * @throws FileTooNew if it does
+     */
+    static void requireNoNewerRecord(Path directory) {
+        try {
+            verifyWriteAheadLog(directory);
+        } catch (Damage reportedAsLostEntries) {
+            // The caller knows better which entries are lost.
+        }
+    }
+
     private static StoredLog open(Path directory, WALRecoveryMode mode) throws Damage {
         Damage.requireDatabase(directory);
         StoredLog log = new StoredLog(directory);
@@ -91,6 +106,10 @@ final class StoredLog implements AutoCloseable {
 
     static LogPosition positionOf(LogEntry entry) {
         return new LogPosition(entry.getId().getTerm(), entry.getId().getIndex());
+    }
+
+    Path directory() {
+        return directory;
     }
 
     /** Entries before this one may still be stored, because JRaft deletes them in the background. */
@@ -195,7 +214,8 @@ final class StoredLog implements AutoCloseable {
     }
 
     private Damage damage(RocksDBException failed) {
-        return Damage.from(new StoreFault("cannot read the log at " + directory + ": " + failed.getMessage(), failed));
+        return Damage.from(RocksFormat.fault(
+                directory, "cannot read the log at " + directory + ": " + failed.getMessage(), failed));
     }
 
     private List<ColumnFamilyDescriptor> descriptors() {

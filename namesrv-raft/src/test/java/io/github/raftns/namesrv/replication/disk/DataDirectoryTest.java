@@ -105,8 +105,7 @@ class DataDirectoryTest {
     @Test
     void anIdentityOfANewerFormatIsRefused() throws Exception {
         Directories.join(path);
-        Path identity = path.resolve("identity.properties");
-        Files.writeString(identity, Files.readString(identity).replace("format=2", "format=3"));
+        Files.writeString(path.resolve("identity.properties"), "format=3\nanotherKindOfChecksum=0\n");
         assertThatThrownBy(() -> DataDirectory.check(options(path)))
                 .isInstanceOf(DirectoryRefused.class)
                 .hasMessageContaining("has format '3', this release reads 1 and 2");
