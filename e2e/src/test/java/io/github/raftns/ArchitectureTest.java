@@ -369,7 +369,7 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + "rpc.model.TopicSetBuilder")
                 .and()
-                .doNotHaveFullyQualifiedName(ROOT + "rpc.model.TopicChunk$Builder")
+                .doNotHaveFullyQualifiedName(ROOT + "rpc.model.PackedBucket$Builder")
                 .should(new ArchCondition<>("be records, enums, interfaces, or final without mutable fields") {
                     @Override
                     public void check(JavaClass type, ConditionEvents events) {

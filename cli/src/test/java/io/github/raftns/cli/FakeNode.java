@@ -23,10 +23,10 @@ import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
 import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.CompareReply;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -38,11 +38,11 @@ import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
-import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.RowDigest;
 import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
@@ -100,7 +100,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     /** Null stands for a release that does not know the request. */
     volatile ClientList clients = ClientList.getDefaultInstance();
 
-    volatile BrokerTable brokers = BrokerTable.getDefaultInstance();
+    volatile RegisteredBrokers brokers = RegisteredBrokers.getDefaultInstance();
     /** How often a recount is answered with "not yet". */
     volatile int recountsRefused;
 
@@ -255,8 +255,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                 case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER ->
                     ok(failover.apply(FailoverRequest.parseFrom(body(call))));
                 case RequestCode.LIST_EVENTS -> ok(events(EventQuery.parseFrom(body(call))));
-                case RequestCode.MARK_STATE ->
-                    ok(MarkReply.newBuilder().setIndex(MARK).build());
+                case RequestCode.COMPARE_STATE ->
+                    ok(CompareReply.newBuilder().setIndex(MARK).build());
                 case RequestCode.RECOUNT ->
                     ok(recount(RecountRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.RECOUNT_BUCKET -> ok(bucket(BucketRequest.parseFrom(body(call))));

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +38,9 @@ class NsBrokersIT {
                 .setLeaseLeftMillis(-1)
                 .build();
         cluster.all()
-                .forEach(node ->
-                        node.brokers = BrokerTable.newBuilder().addBrokers(row).build());
-        cluster.node(1).brokers = BrokerTable.newBuilder()
+                .forEach(node -> node.brokers =
+                        RegisteredBrokers.newBuilder().addBrokers(row).build());
+        cluster.node(1).brokers = RegisteredBrokers.newBuilder()
                 .addBrokers(row.toBuilder()
                         .setLeaseLeftMillis(118_460)
                         .setPathProven(true)
@@ -75,8 +75,8 @@ class NsBrokersIT {
 
     @Test
     void aBrokerThatIsAskedOnItsChannelIsShownAsSuch() {
-        BrokerTable table = cluster.node(1).brokers;
-        cluster.node(1).brokers = BrokerTable.newBuilder()
+        RegisteredBrokers table = cluster.node(1).brokers;
+        cluster.node(1).brokers = RegisteredBrokers.newBuilder()
                 .addBrokers(table.getBrokers(0).toBuilder().setPathProven(false).setAnswersOnChannel(true))
                 .build();
 
@@ -86,7 +86,7 @@ class NsBrokersIT {
     @Test
     void aWipedWritePermissionIsShownWithItsAge() {
         long since = System.currentTimeMillis() - Duration.ofHours(3).toMillis() - 1_500;
-        BrokerTable masked = BrokerTable.newBuilder()
+        RegisteredBrokers masked = RegisteredBrokers.newBuilder()
                 .addBrokers(cluster.node(1).brokers.getBrokers(0).toBuilder().setMaskSinceMillis(since))
                 .build();
         cluster.node(1).brokers = masked;
@@ -108,7 +108,7 @@ class NsBrokersIT {
     @Test
     void aFencedBrokerIsShownWithSinceWhenAndWhy() {
         long since = System.currentTimeMillis() - Duration.ofHours(3).toMillis() - 1_500;
-        cluster.node(1).brokers = BrokerTable.newBuilder()
+        cluster.node(1).brokers = RegisteredBrokers.newBuilder()
                 .addBrokers(cluster.node(1).brokers.getBrokers(0).toBuilder()
                         .setFenced(true)
                         .setFencedSinceMillis(since)
@@ -199,7 +199,7 @@ class NsBrokersIT {
 
     @Test
     void aNameWithOnlyASlaveHasNoMaster() {
-        BrokerTable.Builder table = cluster.node(1).brokers.toBuilder();
+        RegisteredBrokers.Builder table = cluster.node(1).brokers.toBuilder();
         table.getBrokersBuilder(0).setId(1).clearNotes();
         cluster.node(1).brokers = table.build();
 
@@ -260,7 +260,7 @@ class NsBrokersIT {
     }
 
     private void skips(int node, long epoch, String... names) {
-        BrokerTable.Builder table = cluster.node(node).brokers.toBuilder();
+        RegisteredBrokers.Builder table = cluster.node(node).brokers.toBuilder();
         BrokerRow.Builder row = table.getBrokersBuilder(0).setEpoch(epoch);
         for (String name : names) {
             row.addSkippedTopicsBuilder().setName(name).setReason("blank");

@@ -2,7 +2,7 @@ package io.github.raftns.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.time.Duration;
@@ -188,7 +188,7 @@ class NsCompareIT {
     @Test
     void aMaskIsNamedAsTheReasonOfAPermissionThatDiffers() {
         cluster.node(1).routes.put("TA", ROUTE.replace("\"perm\":6", "\"perm\":4"));
-        cluster.node(1).brokers = BrokerTable.newBuilder()
+        cluster.node(1).brokers = RegisteredBrokers.newBuilder()
                 .addMasks(WriteMask.newBuilder()
                         .setBrokerName("b1")
                         .setSinceMillis(

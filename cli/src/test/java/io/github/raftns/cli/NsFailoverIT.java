@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -240,7 +240,7 @@ class NsFailoverIT {
         FailoverStatus status = group.build();
         cluster.node(1).failover =
                 request -> FailoverReply.newBuilder().addGroups(status).build();
-        cluster.node(1).brokers = BrokerTable.newBuilder()
+        cluster.node(1).brokers = RegisteredBrokers.newBuilder()
                 .addAllBrokers(List.of(registered))
                 .addGroups(status)
                 .build();

@@ -3,10 +3,10 @@ package io.github.raftns.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.RouteEntry;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import io.github.raftns.rpc.wire.WriteMask;
@@ -24,9 +24,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Whoever can register a broker or write an item chooses names; none of them writes lines of its own or steers a terminal. */
+/**
+ * Whoever can register a broker or write an item chooses names; none of them writes lines of its own or steers a
+ * terminal.
+ */
 class NsHostileNamesIT {
-    /** A line break, the begin of a terminal's command in both forms, a delete, line separators, and a turn of direction. */
+    /**
+     * A line break, the begin of a terminal's command in both forms, a delete, line separators, and a turn of
+     * direction.
+     */
     private static final String EVIL = "x\r\nforged\u001b[2J\u009b2J\u007f\u0085\u2028\u2029\u202e";
 
     /** The same in JSON, as far as JSON demands it. */
@@ -49,7 +55,7 @@ class NsHostileNamesIT {
                 .setHeardBy(EVIL)
                 .build();
         ours = cluster.node(1);
-        ours.brokers = BrokerTable.newBuilder()
+        ours.brokers = RegisteredBrokers.newBuilder()
                 .addBrokers(row)
                 .addMasks(WriteMask.newBuilder().setBrokerName(EVIL + "2").setSinceMillis(1))
                 .build();

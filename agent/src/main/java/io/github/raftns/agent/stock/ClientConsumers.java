@@ -79,13 +79,13 @@ final class ClientConsumers implements Consumers {
     /** Clients have that setting on from 4.9.1. */
     @Override
     public void keepConnections(boolean keeps) {
-        boolean turnsOff = keeps
+        boolean quotaOff = keeps
                 && (hasTurnedOffClosing
                         || Reflection.<Boolean>get(members.clientCloseSocketIfTimeout, remotingSettings))
                 && !client.applicationProducers(members.producerTable).isEmpty();
-        if (turnsOff != hasTurnedOffClosing) {
-            Reflection.set(members.clientCloseSocketIfTimeout, remotingSettings, !turnsOff);
-            hasTurnedOffClosing = turnsOff;
+        if (quotaOff != hasTurnedOffClosing) {
+            Reflection.set(members.clientCloseSocketIfTimeout, remotingSettings, !quotaOff);
+            hasTurnedOffClosing = quotaOff;
         }
     }
 

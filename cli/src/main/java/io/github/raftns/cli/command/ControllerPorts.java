@@ -13,9 +13,10 @@ public final class ControllerPorts {
     private final List<NodeStatus> on;
     private final List<NodeStatus> off;
 
-    public ControllerPorts(Survey survey) {
-        List<NodeStatus> nodes =
-                survey.present().stream().map(Survey.Present::status).toList();
+    public ControllerPorts(ClusterStatus clusterStatus) {
+        List<NodeStatus> nodes = clusterStatus.present().stream()
+                .map(ClusterStatus.Present::status)
+                .toList();
         on = nodes.stream().filter(node -> node.getControllerPort() != 0).toList();
         off = nodes.stream().filter(node -> node.getControllerPort() == 0).toList();
     }

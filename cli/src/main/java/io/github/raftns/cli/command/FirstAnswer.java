@@ -47,12 +47,14 @@ public final class FirstAnswer {
     /** Finds the members, and asks the leader before the others. */
     public static <T> Answer<T> ofLeader(
             NsContext ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
-        return of(ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), request);
+        return of(ns, nodes, ClusterStatus.take(nodes, ns.addresses()).leaderFirst(), request);
     }
 
     /** @param consequence such as "the values may be out of date" */
-    public static void warnUnlessFromLeader(NsContext ns, Survey survey, Answer<?> answer, String consequence) {
-        if (survey.leader()
+    public static void warnUnlessFromLeader(
+            NsContext ns, ClusterStatus clusterStatus, Answer<?> answer, String consequence) {
+        if (clusterStatus
+                .leader()
                 .filter(leader -> leader.address().equals(answer.address()))
                 .isEmpty()) {
             ns.note("warning: the answer is from " + answer.address() + ", which does not lead, so " + consequence

@@ -11,11 +11,11 @@ public final class LossReport {
     private LossReport() {}
 
     /** Asks the leader, or another node if none leads. A failure prints a warning and leaves the exit code alone. */
-    public static Losses read(NsContext ns, Nodes nodes, Survey survey) throws CliFailure {
-        if (survey.present().isEmpty()) {
+    public static Losses read(NsContext ns, Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
+        if (clusterStatus.present().isEmpty()) {
             return Losses.getDefaultInstance();
         }
-        Answer<Losses> answer = nodes.ask(survey.leaderFirst().get(0), NodeConnection::losses);
+        Answer<Losses> answer = nodes.ask(clusterStatus.leaderFirst().get(0), NodeConnection::losses);
         if (!answer.given()) {
             ns.note("warning: lost brokers are not shown: " + NodeFailure.of(answer));
             return Losses.getDefaultInstance();
@@ -41,9 +41,9 @@ public final class LossReport {
                 "to see why, run: ns explain TOPIC");
     }
 
-    /** The survey must have been taken {@link Survey#takeWithGroups with groups}. */
-    public static void warnOfNameConflicts(NsContext ns, Survey survey) {
-        survey.leader().stream()
+    /** The status must have been taken {@link ClusterStatus#takeWithGroups with groups}. */
+    public static void warnOfNameConflicts(NsContext ns, ClusterStatus clusterStatus) {
+        clusterStatus.leader().stream()
                 .flatMap(leader -> leader.status().getNameConflictsList().stream())
                 .forEach(conflict -> ns.note("warning: " + conflict.getDetail() + " " + conflict.getAdvice()));
     }

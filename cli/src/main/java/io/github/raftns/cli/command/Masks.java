@@ -2,7 +2,7 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +27,7 @@ public final class Masks {
      * Returns the write mask of a broker, whose time is 0 if there is none. The broker's row has only that time, so the
      * table's list of masks is needed to tell a drain from a wipe.
      */
-    public static WriteMask of(BrokerRow row, BrokerTable table) {
+    public static WriteMask of(BrokerRow row, RegisteredBrokers table) {
         return table.getMasksList().stream()
                 .filter(mask -> mask.getBrokerName().equals(row.getName()))
                 .findFirst()
@@ -41,7 +41,7 @@ public final class Masks {
     }
 
     /** Returns the masks of names that have no registered broker. They apply when one registers. */
-    public static List<WriteMask> withoutBroker(BrokerTable table) {
+    public static List<WriteMask> withoutBroker(RegisteredBrokers table) {
         Set<String> present = new HashSet<>();
         table.getBrokersList().forEach(row -> present.add(row.getName()));
         return table.getMasksList().stream()

@@ -8,8 +8,8 @@ public final class ProvisionalNote {
 
     private ProvisionalNote() {}
 
-    public static void print(NsContext ns, Survey survey) {
-        survey.present().forEach(node -> print(ns, node.address(), node.status()));
+    public static void print(NsContext ns, ClusterStatus clusterStatus) {
+        clusterStatus.present().forEach(node -> print(ns, node.address(), node.status()));
     }
 
     public static void print(NsContext ns, HostPort address, NodeStatus status) {

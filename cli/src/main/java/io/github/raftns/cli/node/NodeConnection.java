@@ -24,11 +24,11 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
 import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.CompareReply;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -40,10 +40,10 @@ import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.Losses;
-import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.ReplaceAddressReply;
 import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import io.github.raftns.rpc.wire.StatusRequest;
@@ -121,8 +121,8 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /** Lists all brokers. Only the leader knows their leases. */
-    public CompletableFuture<BrokerTable> brokers() {
-        return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, BrokerTable.parser());
+    public CompletableFuture<RegisteredBrokers> brokers() {
+        return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, RegisteredBrokers.parser());
     }
 
     /** Asks why a topic has the route that it has. Only the leader knows of refused registrations. */
@@ -167,8 +167,8 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /** Appends a comparison entry to the log. Each node keeps its state at that index for a while. */
-    public CompletableFuture<MarkReply> mark() {
-        return ask(RequestCode.MARK_STATE, EncodedBody.EMPTY, timeout, MarkReply.parser());
+    public CompletableFuture<CompareReply> logComparisonEntry() {
+        return ask(RequestCode.COMPARE_STATE, EncodedBody.EMPTY, timeout, CompareReply.parser());
     }
 
     /** Recomputes the digest at a comparison entry, both from the stored rows and from the view. */

@@ -20,7 +20,9 @@ final class Line implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     /** How long a request waits for its answer before another is sent behind it. */
     private static final Duration HOPE = Duration.ofMillis(500);
-    /** How long a reply that is expected may come after the reply to a later request, as from a cold and busy server. */
+    /**
+     * How long a reply that is expected may come after the reply to a later request, as from a cold and busy server.
+     */
     private static final Duration LATE = Duration.ofSeconds(5);
 
     /** After the reply to a later request has come, how long an earlier one may still be on its way. */
@@ -98,8 +100,8 @@ final class Line implements AutoCloseable {
     }
 
     /** Empty when the reply did not come in time, or the one to {@code instead} came first. */
-    private Optional<Answer> await(int number, int instead, Duration patience) throws IOException {
-        peer.limitReads(patience);
+    private Optional<Answer> await(int number, int instead, Duration timeout) throws IOException {
+        peer.limitReads(timeout);
         try {
             while (true) {
                 RawFrame reply = peer.readReply();

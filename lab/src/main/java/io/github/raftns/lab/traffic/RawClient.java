@@ -2,7 +2,7 @@ package io.github.raftns.lab.traffic;
 
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.testkit.RawFrame;
 import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
@@ -66,8 +66,8 @@ public final class RawClient {
     }
 
     /** Returns the broker table of a raftns node. */
-    public static BrokerTable brokers(HostPort node, Duration timeout) throws IOException {
-        return BrokerTable.parseFrom(askForFrame(node, RequestCode.BROKER_TABLE, Map.of(), new byte[0], timeout)
+    public static RegisteredBrokers brokers(HostPort node, Duration timeout) throws IOException {
+        return RegisteredBrokers.parseFrom(askForFrame(node, RequestCode.BROKER_TABLE, Map.of(), new byte[0], timeout)
                 .body());
     }
 

@@ -60,8 +60,8 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the threads, sockets, disk monitors and JRaft group of one runtime, and gives them to its {@link NodeCore}. It
- * starts none of their work: {@link NodeRuntime} does that, and closes them.
+ * Creates the threads, sockets, disk monitors and JRaft group of one runtime, and gives them to its {@link NodeCore}.
+ * It starts none of their work: {@link NodeRuntime} does that, and closes them.
  *
  * <p>All fields are final, so any thread may read them.
  */
@@ -139,7 +139,7 @@ final class NodeAssembly {
     final LeadershipWatch leadership = new LeadershipWatch();
     final RaftReplication replication;
     final LeaderAge leaderAge;
-    final MarkedStates marked;
+    final ComparedStates marked;
 
     // Three clients, so that notifications, probes and status requests cannot use up each other's limits.
     private final RpcClient brokerClient;
@@ -246,7 +246,7 @@ final class NodeAssembly {
                         probe, new ReachableAddressFile(config.dataDirectory(), diskTime), notifier::ask),
                 metrics);
 
-        marked = new MarkedStates(replication.digests(), time);
+        marked = new ComparedStates(replication.digests(), time);
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         memberState = new MemberState(core.isolation()::isIsolated);
         space = new DiskSpaceMonitor(
@@ -419,7 +419,7 @@ final class NodeAssembly {
         for (Executor thread : loops.threads()) {
             watchdog.watch(
                     number == 0 ? "accepting" : "event loop " + number,
-                    HealthCheck.echo(thread, loops.turnsOf(thread)::ended));
+                    HealthCheck.echo(thread, loops.quotaOf(thread)::ended));
             number++;
         }
         watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));

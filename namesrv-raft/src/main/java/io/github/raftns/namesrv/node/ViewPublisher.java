@@ -25,7 +25,7 @@ final class ViewPublisher implements StateListener {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
 
     private final RouteViewHolder views;
-    private final MarkedStates marked;
+    private final ComparedStates marked;
     private final BrokerNotifier notifier;
     private final NodeCore core;
     private final StorageWatch storage;
@@ -33,7 +33,7 @@ final class ViewPublisher implements StateListener {
 
     ViewPublisher(
             RouteViewHolder views,
-            MarkedStates marked,
+            ComparedStates marked,
             BrokerNotifier notifier,
             NodeCore core,
             StorageWatch storage,

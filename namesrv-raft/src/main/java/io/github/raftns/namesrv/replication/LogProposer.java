@@ -15,9 +15,9 @@ import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -33,16 +33,16 @@ final class LogProposer implements Proposer {
     private static final Duration REGISTRATION_TIMEOUT = Registration.REPLY_TIMEOUT;
 
     /**
-     * A chunk of topics takes long to apply however few bytes it has, and the leader's reads wait for all committed
-     * entries. So the window holds only the chunks of 16 whole tables. With 32, a leader on a tenth of a core
-     * takes itself for isolated.
+     * A packed bucket of topics takes long to apply however few bytes it has, and the leader's reads wait for all
+     * committed entries. So the window holds only the packed buckets of 16 whole tables. With 32, a leader on a tenth
+     * of a core takes itself for isolated.
      */
-    private static final int CHUNKS_IN_WINDOW = 16 * TopicChunk.BUCKETS;
+    private static final int BUCKETS_IN_WINDOW = 16 * PackedBucket.BUCKETS;
 
     private final LiveNode node;
     private final Supplier<Membership> membership;
     private final int entryBytesMax;
-    private final int chunkBytesMin;
+    private final int bucketBytesMin;
     private final ProposalWindow window;
     private final Duration deadline;
     private final Timers timers;
@@ -59,7 +59,7 @@ final class LogProposer implements Proposer {
         this.node = node;
         this.membership = membership;
         this.entryBytesMax = config.limits().entryBytesMax();
-        this.chunkBytesMin = config.limits().unappliedBytesMax() / CHUNKS_IN_WINDOW;
+        this.bucketBytesMin = config.limits().unappliedBytesMax() / BUCKETS_IN_WINDOW;
         this.window = new ProposalWindow(
                 config.limits().proposalsInFlightMax(), config.limits().unappliedBytesMax());
         this.deadline = config.timing().proposalTimeout();
@@ -99,7 +99,7 @@ final class LogProposer implements Proposer {
             // This leader is about to raise the level, and the caller repeats the write as after an election.
             return CompletableFuture.completedFuture(new Outcome.NotLeader(""));
         }
-        int counted = Math.max(entry.length, chunksOf(command) * chunkBytesMin);
+        int counted = Math.max(entry.length, bucketsOf(command) * bucketBytesMin);
         Proposal proposal = new Proposal(completion, () -> window.leave(counted), leader);
         Task task = new Task(ByteBuffer.wrap(entry), proposal, expectedTerm);
         Runnable apply = () -> {
@@ -125,9 +125,9 @@ final class LogProposer implements Proposer {
         return deadline.plus(ReplicationTiming.transferTime(window.releasedBytes()));
     }
 
-    private static int chunksOf(Command command) {
+    private static int bucketsOf(Command command) {
         return command instanceof RegisterBroker register
-                ? register.registration().table().topics().chunks().size()
+                ? register.registration().table().topics().packedBuckets().size()
                 : 0;
     }
 

@@ -72,7 +72,7 @@ class AccessByRoleIT {
         allow("REGISTER_TOPIC", Role.BROKER, Role.OPERATOR);
         allow(
                 "PUT_KV DELETE_KV WIPE_WRITE_PERMISSION ADD_WRITE_PERMISSION DELETE_TOPIC READ_CONFIG DIGEST_AT"
-                        + " BROKER_TABLE MARK_STATE RECOUNT RECOUNT_BUCKET OPEN_SESSION CLOSE_SESSION EXPLAIN_TOPIC"
+                        + " BROKER_TABLE COMPARE_STATE RECOUNT RECOUNT_BUCKET OPEN_SESSION CLOSE_SESSION EXPLAIN_TOPIC"
                         + " LIST_EVENTS LIST_CLIENTS DRAIN_BROKER OPERATE_FAILOVER",
                 Role.OPERATOR);
         allow("REPLACE_OUTER_ADDRESS", Role.ADDRESS_WRITER, Role.OPERATOR);
@@ -186,7 +186,7 @@ class AccessByRoleIT {
                 new Case("ADMINISTER_CLUSTER", RequestCode.ADMINISTER_CLUSTER, HeaderForm.JSON, false),
                 replayed,
                 false);
-        assertThat(send(new Case("MARK_STATE", RequestCode.MARK_STATE, HeaderForm.JSON, false), replayed)
+        assertThat(send(new Case("COMPARE_STATE", RequestCode.COMPARE_STATE, HeaderForm.JSON, false), replayed)
                         .orElseThrow()
                         .code())
                 .isEqualTo(ResponseCode.NO_PERMISSION);
@@ -334,8 +334,8 @@ class AccessByRoleIT {
     }
 
     /**
-     * Returns the reply, or nothing if the connection is closed instead. A oneway request is followed by one that is always
-     * answered. The PROXY header claims loopback, which must not count.
+     * Returns the reply, or nothing if the connection is closed instead. A oneway request is followed by one that is
+     * always answered. The PROXY header claims loopback, which must not count.
      */
     private static Optional<IncomingResponse> send(Case request, RequestSigner signer)
             throws IOException, FrameException {

@@ -196,13 +196,16 @@ public final class Cluster implements AutoCloseable {
         return found;
     }
 
-    /** The one that leads, waited for: of the running nodes it says so itself, in the newest term that any of them knows. */
+    /**
+     * The one that leads, waited for: of the running nodes it says so itself, in the newest term that any of them
+     * knows.
+     */
     int leader() {
         return leader(PATIENCE);
     }
 
-    private int leader(Duration patience) {
-        return await(patience)
+    private int leader(Duration timeout) {
+        return await(timeout)
                 .until(
                         () -> running.keySet().stream()
                                 .filter(node -> leads(node))
@@ -427,8 +430,8 @@ public final class Cluster implements AutoCloseable {
     // ---- checks
 
     /**
-     * Waits until every node serves, hears one leader, and has the same applied index and digest. That leader then stays
-     * until the test injects a fault, see {@link ElectionControl}. All nodes must be running.
+     * Waits until every node serves, hears one leader, and has the same applied index and digest. That leader then
+     * stays until the test injects a fault, see {@link ElectionControl}. All nodes must be running.
      */
     void stabilise() {
         numbers().forEach(this::awaitServing);
@@ -607,7 +610,10 @@ public final class Cluster implements AutoCloseable {
         return time.every(interval, task);
     }
 
-    /** A counter of the node as its metrics endpoint shows it, like {@code raftns_registrations_total{result="changed"}}. */
+    /**
+     * A counter of the node as its metrics endpoint shows it, like {@code
+     * raftns_registrations_total{result="changed"}}.
+     */
     double counter(int node, String series) {
         String text = page(node, "/metrics");
         return text.lines()

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,7 +120,7 @@ class RestartedBrokerIT {
         }
     }
 
-    private BrokerTable brokers() {
+    private RegisteredBrokers brokers() {
         return cluster.ask(cluster.leader(), NodeConnection::brokers);
     }
 }

@@ -6,8 +6,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.wire.RowWire;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
@@ -35,12 +35,12 @@ public final class StateOnDisk {
         try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
             KeyValueStore store = state.current();
             byte[] key = find(store, candidate -> StateRows.keyText(candidate).equals(rowOf(broker, topic)));
-            TopicChunk stored = TopicChunk.parse(store.get(key));
+            PackedBucket stored = PackedBucket.parse(store.get(key));
             TopicConfig config = stored.get(name).config();
             TopicSet altered = TopicSet.of(
                     ReportedTopic.of(new TopicConfig(name, queues, queues, config.permission(), config.systemFlags())));
             store.write(new WriteBatch()
-                    .put(key, altered.chunk(stored.bucket()).over(stored).toByteArray()));
+                    .put(key, altered.packed(stored.bucket()).over(stored).toByteArray()));
         }
     }
 
@@ -56,7 +56,7 @@ public final class StateOnDisk {
 
     /** Returns the key, as text, of the row that holds a broker's topic. */
     static String rowOf(String broker, String topic) {
-        return "topics/" + broker + "/" + TopicChunk.bucketOf(new TopicName(topic));
+        return "topics/" + broker + "/" + PackedBucket.bucketOf(new TopicName(topic));
     }
 
     /** Stores the digest of the rows as they are now, so that only a comparison with other nodes shows a change. */

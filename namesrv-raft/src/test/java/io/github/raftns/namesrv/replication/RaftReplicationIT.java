@@ -15,7 +15,7 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -171,7 +171,7 @@ class RaftReplicationIT {
             assertThat(follower.replication().leaderContact().ageMillis()).isEmpty();
             assertThat(leader.replication().leaderContact().ageMillis()).hasValue(0);
 
-            leader.applied(new MarkState());
+            leader.applied(new CompareState());
             follower.replication()
                     .barrier()
                     .await(new ReadPolicy.AtLeast(1), TestRaftGroup.STABLE) // the index that the leader will report
@@ -352,7 +352,7 @@ class RaftReplicationIT {
             for (int i = 0; i < 50; i++) {
                 leader.applied(SampleCommands.register("old" + i));
             }
-            Outcome mark = leader.propose(new MarkState());
+            Outcome mark = leader.propose(new CompareState());
             StoreSnapshot reading =
                     behind.listener().marks().poll(TestRaftGroup.STABLE.toMillis(), TimeUnit.MILLISECONDS);
             AtomicBoolean done = new AtomicBoolean();

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -275,7 +275,7 @@ public final class SimulatedRaft {
         leader = next.number();
         leaderProcess = next.time();
         lastHealthy = world.now();
-        log(term, new MarkState(), Origin.NONE); // begins a term
+        log(term, new CompareState(), Origin.NONE); // begins a term
         world.tell("n" + leader + " leads in term " + term);
         long mine = term;
         if (former >= 0 && former != leader) {

@@ -7,9 +7,9 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -212,7 +212,9 @@ final class Simulation {
         passSeconds(1);
     }
 
-    /** The periods count from when there is a leader, every broker has started, and no request of the faults is left. */
+    /**
+     * The periods count from when there is a leader, every broker has started, and no request of the faults is left.
+     */
     private void requireRoutesToConverge() {
         while (raft.judge() == null || !nodes.stream().allMatch(SimulatedNode::isRunning)) {
             passSeconds(1);
@@ -323,7 +325,7 @@ final class Simulation {
         CommittedEntry applied = truth.apply(entry);
         Command command = applied.command();
         Outcome outcome = applied.outcome();
-        if (!(command instanceof MarkState)) {
+        if (!(command instanceof CompareState)) {
             int index = truth.applied();
             world.tell(() -> index + " " + command.getClass().getSimpleName() + " " + brief(command) + " -> "
                     + outcome.getClass().getSimpleName());

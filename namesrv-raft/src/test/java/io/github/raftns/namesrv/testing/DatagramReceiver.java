@@ -49,8 +49,8 @@ public final class DatagramReceiver implements AutoCloseable {
     }
 
     /** Takes datagrams until this one comes; lines of a datagram are joined by {@code |}. */
-    public void await(String text, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    public void await(String text, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         StringBuilder others = new StringBuilder();
         try {
             while (true) {

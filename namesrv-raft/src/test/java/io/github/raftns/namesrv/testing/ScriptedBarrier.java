@@ -20,7 +20,7 @@ public final class ScriptedBarrier implements ReadBarrier {
     private int asked;
     private boolean paused;
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
-    private Duration patience = Duration.ZERO;
+    private Duration lastTimeout = Duration.ZERO;
 
     /** From now on nobody confirms a linearizable read. */
     public void loseMajority() {
@@ -43,8 +43,8 @@ public final class ScriptedBarrier implements ReadBarrier {
     }
 
     /** How long the last one that waits would do so. */
-    public Duration patience() {
-        return patience;
+    public Duration lastTimeout() {
+        return lastTimeout;
     }
 
     /** Those that wait pass, and later ones do not wait. */
@@ -72,7 +72,7 @@ public final class ScriptedBarrier implements ReadBarrier {
     @Override
     public CompletionStage<Void> await(ReadPolicy policy, Duration timeout) {
         if (paused) {
-            patience = timeout;
+            lastTimeout = timeout;
             CompletableFuture<Void> read = new CompletableFuture<>();
             waiting.add(read);
             return read;

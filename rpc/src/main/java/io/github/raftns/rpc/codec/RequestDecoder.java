@@ -147,7 +147,7 @@ public final class RequestDecoder {
             case RequestCode.NODE_STATUS,
                     RequestCode.DIGEST_AT,
                     RequestCode.BROKER_TABLE,
-                    RequestCode.MARK_STATE,
+                    RequestCode.COMPARE_STATE,
                     RequestCode.RECOUNT,
                     RequestCode.RECOUNT_BUCKET,
                     RequestCode.KV_NAMESPACES,

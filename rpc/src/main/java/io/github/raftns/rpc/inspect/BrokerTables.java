@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.inspect;
 
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,18 +14,18 @@ import java.util.stream.Stream;
 public final class BrokerTables {
     private BrokerTables() {}
 
-    public static Stream<String> clusters(BrokerTable table) {
+    public static Stream<String> clusters(RegisteredBrokers table) {
         return Stream.concat(
                 table.getBrokersList().stream().map(BrokerRow::getCluster),
                 table.getGroupsList().stream().map(FailoverStatus::getCluster));
     }
 
-    public static boolean isUnderFailover(BrokerTable table, String name) {
+    public static boolean isUnderFailover(RegisteredBrokers table, String name) {
         return table.getGroupsList().stream().anyMatch(group -> group.getName().equals(name));
     }
 
     /** Keeps the wanted clusters. A write mask of a name without brokers has no cluster, so it is always kept. */
-    public static BrokerTable ofCluster(BrokerTable table, Predicate<String> isWanted) {
+    public static RegisteredBrokers ofCluster(RegisteredBrokers table, Predicate<String> isWanted) {
         List<BrokerRow> brokers = table.getBrokersList().stream()
                 .filter(row -> isWanted.test(row.getCluster()))
                 .toList();

@@ -2,9 +2,9 @@ package io.github.raftns.rpc.inspect;
 
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.FailoverStatus.Replica;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     }
 
     /** Compares the groups with the registered brokers of the list. */
-    public static List<GroupHealth> of(List<FailoverStatus> groups, BrokerTable table) {
+    public static List<GroupHealth> of(List<FailoverStatus> groups, RegisteredBrokers table) {
         Map<String, Map<Long, String>> routed = new HashMap<>();
         for (BrokerRow row : table.getBrokersList()) {
             if (!row.getFenced()) {

@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.inspect;
 
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record GroupReplica(FailoverStatus group, FailoverStatus.Replica replica, Optional<BrokerRow> registration) {
     /** Returns the replicas of all groups of the list. */
-    public static List<GroupReplica> of(BrokerTable table) {
+    public static List<GroupReplica> of(RegisteredBrokers table) {
         Map<String, List<BrokerRow>> byName =
                 table.getBrokersList().stream().collect(Collectors.groupingBy(BrokerRow::getName));
         List<GroupReplica> replicas = new ArrayList<>();
@@ -34,7 +34,7 @@ public record GroupReplica(FailoverStatus group, FailoverStatus.Replica replica,
     }
 
     /** Returns the replica id, which a failover does not change, of each registered broker in a failover group. */
-    public static Map<BrokerRow, Long> ids(BrokerTable table) {
+    public static Map<BrokerRow, Long> ids(RegisteredBrokers table) {
         Map<BrokerRow, Long> ids = new HashMap<>();
         for (GroupReplica each : of(table)) {
             each.registration.ifPresent(row -> ids.put(row, each.replica.getId()));
@@ -42,7 +42,7 @@ public record GroupReplica(FailoverStatus group, FailoverStatus.Replica replica,
         return ids;
     }
 
-    public static List<GroupReplica> unregistered(BrokerTable table) {
+    public static List<GroupReplica> unregistered(RegisteredBrokers table) {
         return of(table).stream().filter(each -> each.registration.isEmpty()).toList();
     }
 

@@ -71,7 +71,7 @@ public final class RequestCode {
     /** Native: every broker with its epoch and lease, and whether its write permission is wiped. */
     public static final int BROKER_TABLE = 29003;
     /** Native: append a comparison entry to the log; every node keeps its state at that index for a recount. */
-    public static final int MARK_STATE = 29004;
+    public static final int COMPARE_STATE = 29004;
     /** Native: recompute the digest at a comparison entry from the rows and from the view, by bucket. */
     public static final int RECOUNT = 29005;
     /** Native: the row digests of one bucket at a comparison entry. */

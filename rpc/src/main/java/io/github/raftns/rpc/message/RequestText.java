@@ -38,7 +38,7 @@ public final class RequestText {
             case RequestCode.MIN_BROKER_ID_CHANGED -> "note the smallest broker id";
             case RequestCode.PROBE -> "answer a probe";
             case RequestCode.NODE_STATUS -> "read a node's status";
-            case RequestCode.DIGEST_AT, RequestCode.MARK_STATE, RequestCode.RECOUNT, RequestCode.RECOUNT_BUCKET ->
+            case RequestCode.DIGEST_AT, RequestCode.COMPARE_STATE, RequestCode.RECOUNT, RequestCode.RECOUNT_BUCKET ->
                 "verify the state";
             case RequestCode.BROKER_TABLE -> "list brokers";
             case RequestCode.KV_NAMESPACES -> "list key-value namespaces";

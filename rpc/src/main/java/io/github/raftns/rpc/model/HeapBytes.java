@@ -17,10 +17,10 @@ public final class HeapBytes {
     /** The copies of a name in a {@link TopicSetBuilder}: two in its growing buffer, and two while it builds. */
     private static final long NAME_COPIES = 4;
 
-    /** A {@link TopicChunk} with its three arrays. */
-    private static final long CHUNK = 96;
+    /** A {@link PackedBucket} with its three arrays. */
+    private static final long PACKED_BUCKET = 96;
 
-    /** The hash and the offset of a topic in its chunk. */
+    /** The hash and the offset of a topic in its packed bucket. */
     private static final long PACKED_TOPIC = 2L * Integer.BYTES;
 
     private static final long MAPPING = 224;
@@ -49,7 +49,7 @@ public final class HeapBytes {
         TopicSet topics = table.topics();
         return topics.bytes()
                 + PACKED_TOPIC * topics.size()
-                + CHUNK * topics.chunks().size()
+                + PACKED_BUCKET * topics.packedBuckets().size()
                 + table.filterServers().addresses().stream()
                         .mapToLong(HeapBytes::ofText)
                         .sum();

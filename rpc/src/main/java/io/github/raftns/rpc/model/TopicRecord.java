@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes and reads one topic of a {@link TopicChunk}, in protobuf's encodings but without tags. These bytes are stored,
- * and docs/reference/log-format.md describes them. Stateless.
+ * Writes and reads one topic of a {@link PackedBucket}, in protobuf's encodings but without tags. These bytes are
+ * stored, and docs/reference/log-format.md describes them. Stateless.
  */
 final class TopicRecord {
     private static final int NUMBERS = 4;
@@ -158,7 +158,7 @@ final class TopicRecord {
             }
             return start + in.getTotalBytesRead();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("every record was checked when its chunk was made", impossible);
+            throw new UncheckedIOException("every record was checked when its packed bucket was made", impossible);
         }
     }
 

@@ -14,25 +14,27 @@ import java.util.stream.Stream;
 /**
  * Holds topics with distinct names as one immutable value, in about 14 bytes a topic besides its name.
  *
- * <p>A hash of its name puts each topic into one of 128 buckets, and the topics of a bucket are one {@link TopicChunk}.
- * So a change of one topic replaces one chunk, and brokers with nearly the same topics have mostly equal chunks. The
- * operations on two sets compare bytes, and are far cheaper than a pass over {@link #stream}, which decodes each topic.
+ * <p>A hash of its name puts each topic into one of 128 buckets, and the topics of a bucket are one {@link
+ * PackedBucket}. So a change of one topic replaces one packed bucket, and brokers with nearly the same topics have
+ * mostly equal packed buckets. The operations on two sets compare bytes, and are far cheaper than a pass over {@link
+ * #stream}, which decodes each topic.
  */
 public final class TopicSet implements Iterable<ReportedTopic> {
     public static final TopicSet EMPTY = new TopicSet(List.of());
 
     /**
-     * The chunks that are not empty, ordered by bucket. A set of one or two topics thus needs no pass over all buckets.
+     * The packed buckets that are not empty, ordered by bucket. A set of one or two topics thus needs no pass over all
+     * buckets.
      */
-    private final List<TopicChunk> chunks;
+    private final List<PackedBucket> packedBuckets;
 
     private final int size;
 
-    private TopicSet(List<TopicChunk> chunks) {
-        this.chunks = List.copyOf(chunks);
+    private TopicSet(List<PackedBucket> packedBuckets) {
+        this.packedBuckets = List.copyOf(packedBuckets);
         int topics = 0;
-        for (TopicChunk chunk : chunks) {
-            topics += chunk.size();
+        for (PackedBucket packed : packedBuckets) {
+            topics += packed.size();
         }
         this.size = topics;
     }
@@ -58,15 +60,15 @@ public final class TopicSet implements Iterable<ReportedTopic> {
         return set;
     }
 
-    /** @throws IllegalArgumentException when two chunks are of one bucket */
-    public static TopicSet ofChunks(Collection<TopicChunk> chunks) {
-        List<TopicChunk> byBucket = new ArrayList<>(chunks);
-        byBucket.removeIf(TopicChunk::isEmpty);
-        byBucket.sort(Comparator.comparingInt(TopicChunk::bucket));
+    /** @throws IllegalArgumentException when two packed buckets are of one bucket */
+    public static TopicSet ofPacked(Collection<PackedBucket> packedBuckets) {
+        List<PackedBucket> byBucket = new ArrayList<>(packedBuckets);
+        byBucket.removeIf(PackedBucket::isEmpty);
+        byBucket.sort(Comparator.comparingInt(PackedBucket::bucket));
         for (int at = 1; at < byBucket.size(); at++) {
             int bucket = byBucket.get(at).bucket();
             if (bucket == byBucket.get(at - 1).bucket()) {
-                throw new IllegalArgumentException("two chunks of topics are of bucket " + bucket);
+                throw new IllegalArgumentException("two packed buckets of topics are of bucket " + bucket);
             }
         }
         return new TopicSet(byBucket);
@@ -82,34 +84,34 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the size of all packed buckets together, in bytes. */
     public long bytes() {
-        return chunks.stream().mapToLong(TopicChunk::bytes).sum();
+        return packedBuckets.stream().mapToLong(PackedBucket::bytes).sum();
     }
 
-    public TopicChunk chunk(int bucket) {
+    public PackedBucket packed(int bucket) {
         int low = 0;
-        int high = chunks.size() - 1;
+        int high = packedBuckets.size() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            TopicChunk chunk = chunks.get(middle);
-            if (chunk.bucket() == bucket) {
-                return chunk;
-            } else if (chunk.bucket() < bucket) {
+            PackedBucket packed = packedBuckets.get(middle);
+            if (packed.bucket() == bucket) {
+                return packed;
+            } else if (packed.bucket() < bucket) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
             }
         }
-        return TopicChunk.EMPTY;
+        return PackedBucket.EMPTY;
     }
 
-    /** Returns the chunks that are not empty, by bucket. */
-    public List<TopicChunk> chunks() {
-        return chunks;
+    /** Returns the packed buckets that are not empty, by bucket. */
+    public List<PackedBucket> packedBuckets() {
+        return packedBuckets;
     }
 
     /** Returns null if there is no such topic. */
     public ReportedTopic get(TopicName topic) {
-        return chunk(TopicChunk.bucketOf(topic)).get(topic);
+        return packed(PackedBucket.bucketOf(topic)).get(topic);
     }
 
     public boolean contains(TopicName topic) {
@@ -118,7 +120,7 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the topics in an order that depends only on their names. */
     public Stream<ReportedTopic> stream() {
-        return chunks.stream().flatMap(TopicChunk::stream);
+        return packedBuckets.stream().flatMap(PackedBucket::stream);
     }
 
     /** Returns the topics in the order of {@link #stream}. */
@@ -139,7 +141,7 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the topics that would change the known ones: those that are new, or have other values. */
     public TopicSet differenceFrom(TopicSet known) {
-        return map(chunk -> chunk.differenceFrom(known.chunk(chunk.bucket())));
+        return map(packed -> packed.differenceFrom(known.packed(packed.bucket())));
     }
 
     /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
@@ -147,21 +149,21 @@ public final class TopicSet implements Iterable<ReportedTopic> {
         if (isEmpty() || known.isEmpty()) {
             return isEmpty() ? known : this;
         }
-        List<TopicChunk> all = new ArrayList<>(known.chunks);
-        all.removeIf(chunk -> !chunk(chunk.bucket()).isEmpty());
-        chunks.forEach(chunk -> all.add(chunk.over(known.chunk(chunk.bucket()))));
-        return ofChunks(all);
+        List<PackedBucket> all = new ArrayList<>(known.packedBuckets);
+        all.removeIf(packed -> !packed(packed.bucket()).isEmpty());
+        packedBuckets.forEach(packed -> all.add(packed.over(known.packed(packed.bucket()))));
+        return ofPacked(all);
     }
 
     /** Returns the topics whose names the other set lacks. */
     public TopicSet missingFrom(TopicSet other) {
-        return map(chunk -> chunk.missingFrom(other.chunk(chunk.bucket())));
+        return map(packed -> packed.missingFrom(other.packed(packed.bucket())));
     }
 
     public TopicSet without(Collection<TopicName> names) {
         Map<Integer, Set<TopicName>> gone =
-                names.stream().collect(Collectors.groupingBy(TopicChunk::bucketOf, Collectors.toSet()));
-        return map(chunk -> gone.containsKey(chunk.bucket()) ? chunk.without(gone.get(chunk.bucket())) : chunk);
+                names.stream().collect(Collectors.groupingBy(PackedBucket::bucketOf, Collectors.toSet()));
+        return map(packed -> gone.containsKey(packed.bucket()) ? packed.without(gone.get(packed.bucket())) : packed);
     }
 
     /** Returns the topics whose names the other set has too. */
@@ -174,28 +176,28 @@ public final class TopicSet implements Iterable<ReportedTopic> {
      * broker's report of the topic is a {@linkplain #differenceFrom difference} and clears it.
      */
     public TopicSet pinned() {
-        return map(TopicChunk::pinned);
+        return map(PackedBucket::pinned);
     }
 
     public TopicSet withoutPinned() {
-        return map(TopicChunk::withoutPinned);
+        return map(PackedBucket::withoutPinned);
     }
 
-    private TopicSet map(UnaryOperator<TopicChunk> operation) {
-        List<TopicChunk> results = new ArrayList<>(chunks);
+    private TopicSet map(UnaryOperator<PackedBucket> operation) {
+        List<PackedBucket> results = new ArrayList<>(packedBuckets);
         results.replaceAll(operation);
-        results.removeIf(TopicChunk::isEmpty);
+        results.removeIf(PackedBucket::isEmpty);
         return new TopicSet(results);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof TopicSet that && chunks.equals(that.chunks);
+        return other instanceof TopicSet that && packedBuckets.equals(that.packedBuckets);
     }
 
     @Override
     public int hashCode() {
-        return chunks.hashCode();
+        return packedBuckets.hashCode();
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class TopicSetBuilder {
         } catch (IOException impossible) {
             throw new UncheckedIOException("the records are in memory", impossible);
         }
-        added(TopicChunk.hash(topic.name()));
+        added(PackedBucket.hash(topic.name()));
     }
 
     /**
@@ -52,7 +52,7 @@ public final class TopicSetBuilder {
         } catch (IOException impossible) {
             throw new UncheckedIOException("the records are in memory", impossible);
         }
-        added(TopicChunk.hash(text, nameFrom, nameLength));
+        added(PackedBucket.hash(text, nameFrom, nameLength));
         return true;
     }
 
@@ -69,7 +69,7 @@ public final class TopicSetBuilder {
         try {
             out.flush();
             sortKeysByHash();
-            return TopicSet.ofChunks(chunks(records.toByteArray()));
+            return TopicSet.ofPacked(packedBuckets(records.toByteArray()));
         } catch (IOException impossible) {
             throw new UncheckedIOException("the records are in memory", impossible);
         }
@@ -100,27 +100,27 @@ public final class TopicSetBuilder {
         return (int) ((key ^ Long.MIN_VALUE) >>> shift) & (DIGITS - 1);
     }
 
-    private List<TopicChunk> chunks(byte[] bytes) throws IOException {
-        List<TopicChunk> chunks = new ArrayList<>();
+    private List<PackedBucket> packedBuckets(byte[] bytes) throws IOException {
+        List<PackedBucket> packedBuckets = new ArrayList<>();
         int next = 0;
         while (next < count) {
-            int bucket = TopicChunk.bucketOf(hashAt(next));
-            TopicChunk.Builder chunk = new TopicChunk.Builder(2 * bytes.length / TopicChunk.BUCKETS);
-            while (next < count && TopicChunk.bucketOf(hashAt(next)) == bucket) {
-                next = addEqualHashes(chunk, bytes, next);
+            int bucket = PackedBucket.bucketOf(hashAt(next));
+            PackedBucket.Builder packed = new PackedBucket.Builder(2 * bytes.length / PackedBucket.BUCKETS);
+            while (next < count && PackedBucket.bucketOf(hashAt(next)) == bucket) {
+                next = addEqualHashes(packed, bytes, next);
             }
-            chunks.add(chunk.build());
+            packedBuckets.add(packed.build());
         }
-        return chunks;
+        return packedBuckets;
     }
 
     /** Adds the topic at a place and the following ones with its hash, and returns the place behind them. */
-    private int addEqualHashes(TopicChunk.Builder chunk, byte[] bytes, int first) throws IOException {
+    private int addEqualHashes(PackedBucket.Builder packed, byte[] bytes, int first) throws IOException {
         int hash = hashAt(first);
         int next = first;
         if (next + 1 == count || hashAt(next + 1) != hash) {
             int number = (int) keys[next];
-            chunk.add(hash, bytes, starts[number], starts[number + 1]);
+            packed.add(hash, bytes, starts[number], starts[number + 1]);
             return next + 1;
         }
         SortedMap<TopicName, Integer> latest = new TreeMap<>();
@@ -129,7 +129,7 @@ public final class TopicSetBuilder {
             CodedInputStream in = CodedInputStream.newInstance(bytes, starts[number], bytes.length - starts[number]);
             latest.put(TopicRecord.read(in).name(), number);
         }
-        latest.values().forEach(number -> chunk.add(hash, bytes, starts[number], starts[number + 1]));
+        latest.values().forEach(number -> packed.add(hash, bytes, starts[number], starts[number + 1]));
         return next;
     }
 

@@ -98,7 +98,7 @@ public final class RpcServer implements AutoCloseable {
                                 limits.frame(),
                                 budget,
                                 limits.idleMax(),
-                                loops.turnsOf(channel.eventLoop()),
+                                loops.quotaOf(channel.eventLoop()),
                                 limits.readBytesMax());
                         channel.pipeline().addLast(connection);
                     }

@@ -42,7 +42,7 @@ public final class EventLoops implements AutoCloseable {
     private final EventLoopGroup workers;
     private final Class<? extends ServerChannel> serverChannel;
     private final Class<? extends Channel> clientChannel;
-    private final Map<Executor, Turns> turns = new HashMap<>(); // not changed after the constructor
+    private final Map<Executor, ReadQuota> quotas = new HashMap<>(); // not changed after the constructor
 
     private EventLoops(
             EventLoopGroup acceptors,
@@ -54,7 +54,7 @@ public final class EventLoops implements AutoCloseable {
         this.serverChannel = serverChannel;
         this.clientChannel = clientChannel;
         workers.forEach(loop -> ((SingleThreadIoEventLoop) loop).setIoRatio(IO_PERCENT));
-        threads().forEach(thread -> turns.put(thread, new Turns(SystemTime.CLOCK)));
+        threads().forEach(thread -> quotas.put(thread, new ReadQuota(SystemTime.CLOCK)));
     }
 
     /**
@@ -95,8 +95,8 @@ public final class EventLoops implements AutoCloseable {
     }
 
     /** Returns the turns of one of the {@link #threads}. */
-    public Turns turnsOf(Executor thread) {
-        return turns.get(thread);
+    public ReadQuota quotaOf(Executor thread) {
+        return quotas.get(thread);
     }
 
     public Class<? extends ServerChannel> serverChannel() {

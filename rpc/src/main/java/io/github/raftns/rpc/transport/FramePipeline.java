@@ -30,13 +30,13 @@ public final class FramePipeline {
 
     private FramePipeline() {}
 
-    /** Installs the handlers without a bound on turns, so that a client gets every reply that precedes a close. */
+    /** Installs the handlers without a quota, so that a client gets every reply that precedes a close. */
     public static void install(ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax) {
-        install(pipeline, limits, budget, idleMax, Turns.unbounded(), READ_BYTES_MAX);
+        install(pipeline, limits, budget, idleMax, ReadQuota.unbounded(), READ_BYTES_MAX);
     }
 
     /**
-     * @param turns those of the channel's event loop
+     * @param quota that of the channel's event loop
      * @param readBytesMax the size of one read
      */
     public static void install(
@@ -44,7 +44,7 @@ public final class FramePipeline {
             FrameLimits limits,
             ReceiveBudget budget,
             Duration idleMax,
-            Turns turns,
+            ReadQuota quota,
             int readBytesMax) {
         pipeline.channel()
                 .config()
@@ -52,7 +52,7 @@ public final class FramePipeline {
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, readBytesMax)
                                 .maxMessagesPerRead(READS_PER_TURN));
         pipeline.addLast(new IdleWatch(idleMax));
-        pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, turns));
+        pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, quota));
     }
 
     /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  * While auto-read is off, no frame is passed on, not even a complete one; those follow, with a read-complete event of
  * their own, when it is on again.
  *
- * <p>When the channel's {@linkplain Turns turn} is over, its further frames wait in the same way until the event loop
- * has served its other channels. If the channel closes meanwhile, they get one last turn.
+ * <p>When the channel's {@linkplain ReadQuota turn} is over, its further frames wait in the same way until the event
+ * loop has served its other channels. If the channel closes meanwhile, they get one last turn.
  *
  * <p>A large frame that arrives in pieces is copied once, into a buffer of its exact length. The channel is not read
  * while the {@link ReceiveBudget} has no memory for that buffer. Confined to the channel's event loop.
@@ -35,7 +35,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private final FrameParser parser;
     private final ReceiveBudget budget;
-    private final Turns.Turn turn;
+    private final ReadQuota.Turn turn;
     private ByteBuf received; // not yet part of a frame; null when there is nothing
     private ReceiveBudget.Reservation reservation; // null unless a large frame is unfinished
     private Future<?> deadline; // of the large frame
@@ -45,10 +45,10 @@ final class FrameSplitter extends ChannelDuplexHandler {
     private Future<?> nextTurn; // null unless they wait for the next turn
     private boolean broken;
 
-    FrameSplitter(FrameParser parser, ReceiveBudget budget, Turns turns) {
+    FrameSplitter(FrameParser parser, ReceiveBudget budget, ReadQuota quota) {
         this.parser = parser;
         this.budget = budget;
-        this.turn = turns.new Turn();
+        this.turn = quota.new Turn();
     }
 
     @Override

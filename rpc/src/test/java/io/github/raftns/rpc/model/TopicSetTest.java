@@ -59,8 +59,8 @@ class TopicSetTest {
 
             assertThat(set.toList()).as("seed %d", seed).isEqualTo(List.copyOf(reported.values()));
             assertThat(merged.keySet()).allMatch(name -> set.contains(name) == reported.containsKey(name));
-            assertThat(set.over(other).chunks())
-                    .isEqualTo(TopicSet.of(merged.values()).chunks());
+            assertThat(set.over(other).packedBuckets())
+                    .isEqualTo(TopicSet.of(merged.values()).packedBuckets());
             assertThat(set.differenceFrom(other).toList())
                     .isEqualTo(reported.values().stream()
                             .filter(topic -> !merged.get(topic.name()).equals(known.get(topic.name())))
@@ -69,10 +69,10 @@ class TopicSetTest {
                     .isEqualTo(reported.keySet().stream()
                             .filter(name -> !known.containsKey(name))
                             .toList());
-            assertThat(set.without(known.keySet()).chunks())
-                    .isEqualTo(set.missingFrom(other).chunks());
-            assertThat(set.chunks())
-                    .allMatch(chunk -> TopicChunk.parse(chunk.toByteArray()).equals(chunk));
+            assertThat(set.without(known.keySet()).packedBuckets())
+                    .isEqualTo(set.missingFrom(other).packedBuckets());
+            assertThat(set.packedBuckets())
+                    .allMatch(packed -> PackedBucket.parse(packed.toByteArray()).equals(packed));
         }
     }
 
@@ -85,16 +85,16 @@ class TopicSetTest {
         Collections.shuffle(topics, new Random(1));
         TopicSet other = TopicSet.of(topics);
 
-        assertThat(IntStream.range(0, TopicChunk.BUCKETS)
-                        .filter(i -> !one.chunk(i).equals(other.chunk(i))))
-                .containsExactly(TopicChunk.bucketOf(new TopicName("broker-b")));
-        assertThat(one.chunks()).hasSize(TopicChunk.BUCKETS).allMatch(chunk -> chunk.size() < 120);
+        assertThat(IntStream.range(0, PackedBucket.BUCKETS)
+                        .filter(i -> !one.packed(i).equals(other.packed(i))))
+                .containsExactly(PackedBucket.bucketOf(new TopicName("broker-b")));
+        assertThat(one.packedBuckets()).hasSize(PackedBucket.BUCKETS).allMatch(packed -> packed.size() < 120);
     }
 
     @Test
     void theBucketsAndTheBytesAreThoseOfTheStoredFormat() {
-        assertThat(TopicChunk.hash(new TopicName("a"))).isEqualTo(0xF3051F19);
-        assertThat(TopicChunk.bucketOf(new TopicName("a"))).isEqualTo(121);
+        assertThat(PackedBucket.hash(new TopicName("a"))).isEqualTo(0xF3051F19);
+        assertThat(PackedBucket.bucketOf(new TopicName("a"))).isEqualTo(121);
         assertThat(hex(topic("a", 8))).isEqualTo("0161" + "10100c00" + "00");
         assertThat(hex(mapped("a", 8, "s")))
                 .isEqualTo("016110100c0001" + "0161" + "0162" + "010173" + "080e01" + "0200020406");
@@ -105,7 +105,7 @@ class TopicSetTest {
     }
 
     private static byte[] bytes(ReportedTopic topic) {
-        return TopicSet.of(topic).chunks().get(0).toByteArray();
+        return TopicSet.of(topic).packedBuckets().get(0).toByteArray();
     }
 
     @Test
@@ -123,8 +123,8 @@ class TopicSetTest {
         }
 
         assertThat(damaged)
-                .allSatisfy(bytes ->
-                        assertThatThrownBy(() -> TopicChunk.parse(bytes)).isInstanceOf(IllegalArgumentException.class));
+                .allSatisfy(bytes -> assertThatThrownBy(() -> PackedBucket.parse(bytes))
+                        .isInstanceOf(IllegalArgumentException.class));
     }
 
     @Test
@@ -141,8 +141,8 @@ class TopicSetTest {
         TopicSet reported = TopicSet.of(ReportedTopic.of(config));
         TopicSet mapped = TopicSet.of(new ReportedTopic(config, mapping));
 
-        TopicSet stored = TopicSet.ofChunks(List.of(
-                TopicChunk.parse(reported.pinned().over(mapped).chunks().get(0).toByteArray())));
+        TopicSet stored = TopicSet.ofPacked(List.of(PackedBucket.parse(
+                reported.pinned().over(mapped).packedBuckets().get(0).toByteArray())));
 
         assertThat(stored.get(name)).isEqualTo(mapped.get(name));
         assertThat(stored.withoutPinned()).isEmpty();

@@ -98,7 +98,8 @@ public final class FrameFuzzTest {
         ReceiveBudget.Reservation other =
                 budget.reserve("another host", (input[0] & NO_MEMORY) == 0 ? 0 : LIMITS.frameBytesMax(), () -> {});
         Receiver receiver = new Receiver((input[0] & PAUSE) != 0);
-        EmbeddedChannel channel = new EmbeddedChannel(new FrameSplitter(PARSER, budget, Turns.unbounded()), receiver);
+        EmbeddedChannel channel =
+                new EmbeddedChannel(new FrameSplitter(PARSER, budget, ReadQuota.unbounded()), receiver);
         channel.config().setAllocator(allocator);
         channel.freezeTime();
 

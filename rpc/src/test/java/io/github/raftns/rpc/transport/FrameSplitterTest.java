@@ -31,7 +31,7 @@ class FrameSplitterTest {
 
     private final ReceiveBudget budget = new ReceiveBudget(LIMITS);
     private final AtomicLong nanos = new AtomicLong();
-    private final Turns turns = new Turns(nanos::get);
+    private final ReadQuota turns = new ReadQuota(nanos::get);
 
     @Test
     void joinedFramesAreSplitAndSplitOnesAreJoined() {
@@ -210,7 +210,7 @@ class FrameSplitterTest {
     @Test
     void slowFramesWaitForTheNextTurnAndTheChannelIsNotReadMeanwhile() {
         EmbeddedChannel channel = channel();
-        List<Object> seen = handleEachIn(Turns.TURN, channel);
+        List<Object> seen = handleEachIn(ReadQuota.TURN, channel);
 
         channel.pipeline().fireChannelRead(frames(0, 6));
         channel.pipeline().fireChannelRead(frames(6, 10)); // had been read already
@@ -229,7 +229,7 @@ class FrameSplitterTest {
     @Test
     void manyQuickFramesTakeOneTurn() {
         EmbeddedChannel channel = channel();
-        List<Object> seen = handleEachIn(Turns.TURN.dividedBy(1_000), channel);
+        List<Object> seen = handleEachIn(ReadQuota.TURN.dividedBy(1_000), channel);
 
         channel.pipeline().fireChannelRead(frames(0, 1_000));
 
@@ -240,7 +240,7 @@ class FrameSplitterTest {
     @Test
     void framesThatWaitGetOneLastTurnWhenTheChannelCloses() {
         EmbeddedChannel channel = channel();
-        List<Object> seen = handleEachIn(Turns.TURN, channel);
+        List<Object> seen = handleEachIn(ReadQuota.TURN, channel);
         ByteBuf bytes = frames(0, 10);
 
         channel.pipeline().fireChannelRead(bytes).fireChannelReadComplete().fireChannelInactive();

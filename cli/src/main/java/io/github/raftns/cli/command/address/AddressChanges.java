@@ -1,12 +1,12 @@
 package io.github.raftns.cli.command.address;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
@@ -100,30 +100,30 @@ final class AddressChanges {
     /** Returns the exit code. */
     int replace(OuterAddressMapping mapping, boolean noVipChannel) throws CliFailure {
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
             CliFailure.requireNone(
-                    OuterPorts.nodePortProblem(survey, mapping).stream().toList());
-            excludeVipChannel(noVipChannel, nodes, survey);
+                    OuterPorts.nodePortProblem(clusterStatus, mapping).stream().toList());
+            excludeVipChannel(noVipChannel, nodes, clusterStatus);
             ReplaceAddressRequest request = ReplaceAddressRequest.newBuilder()
                     .setBroker(mapping.broker().value())
                     .setRegistered(mapping.registered().value())
                     .setOuter(mapping.outer().toString())
                     .build();
             ReplaceAddressReply reply = FirstAnswer.toChange(
-                            ns, nodes, survey.leaderFirst(), node -> node.replaceAddress(request))
+                            ns, nodes, clusterStatus.leaderFirst(), node -> node.replaceAddress(request))
                     .value();
             if (!reply.getProblem().isEmpty()) {
                 ns.note(reply.getProblem());
                 return reply.getFormerIsLive() ? FORMER_IS_LIVE : 1;
             }
             List<String> warnings = new ArrayList<>();
-            OuterPorts.outerPortNumberProblem(survey, mapping).ifPresent(warnings::add);
+            OuterPorts.outerPortNumberProblem(clusterStatus, mapping).ifPresent(warnings::add);
             if (!reply.getBrokerIsLive()) {
                 warnings.add(mapping.broker() + " has no live broker at " + mapping.registered()
                         + "; unless it is about to start, check the name and the address");
             }
             warnings.forEach(this::warn);
-            report(changes(mapping, reply.getFormerMap()), warnings, false, survey);
+            report(changes(mapping, reply.getFormerMap()), warnings, false, clusterStatus);
             return 0;
         }
     }
@@ -143,10 +143,10 @@ final class AddressChanges {
                 .toList();
     }
 
-    private void excludeVipChannel(boolean noVipChannel, Nodes nodes, Survey survey) throws CliFailure {
-        if (noVipChannel && OuterPorts.haveVipChannel(survey)) {
+    private void excludeVipChannel(boolean noVipChannel, Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
+        if (noVipChannel && OuterPorts.haveVipChannel(clusterStatus)) {
             String key = OuterAddressMapping.WITHOUT_VIP_CHANNEL;
-            FirstAnswer.toChange(ns, nodes, survey.leaderFirst(), node -> node.changeSetting(key, "true"));
+            FirstAnswer.toChange(ns, nodes, clusterStatus.leaderFirst(), node -> node.changeSetting(key, "true"));
             ns.note("set " + key + "=true for the cluster");
         }
     }
@@ -155,7 +155,7 @@ final class AddressChanges {
         ns.note("warning: " + warning);
     }
 
-    private void report(List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun, Survey nodes) {
+    private void report(List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun, ClusterStatus nodes) {
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, changes, warnings, dryRun));
         } else if (changes.isEmpty()) {

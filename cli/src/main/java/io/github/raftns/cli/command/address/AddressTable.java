@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.address;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -22,7 +22,8 @@ import java.util.SortedMap;
  * @param stored the keys and values of {@link OuterAddressMapping#NAMESPACE}
  * @param vipChannel whether outer clients may use the VIP channel
  */
-record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> brokers, Survey nodes, boolean vipChannel) {
+record AddressTable(
+        SortedMap<String, String> stored, List<BrokerIdentity> brokers, ClusterStatus nodes, boolean vipChannel) {
     static AddressTable read(NsContext ns, NameServer cluster) throws CliFailure {
         List<BrokerIdentity> brokers = new ArrayList<>();
         for (RouteGroup group : cluster.clusterInfo().value().groups().values()) {
@@ -33,8 +34,8 @@ record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> broke
         SortedMap<String, String> stored =
                 cluster.kv(OuterAddressMapping.NAMESPACE.value()).value();
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
-            return new AddressTable(stored, brokers, survey, OuterPorts.haveVipChannel(survey));
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            return new AddressTable(stored, brokers, clusterStatus, OuterPorts.haveVipChannel(clusterStatus));
         }
     }
 

@@ -8,9 +8,9 @@ import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.LostBroker;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,11 +25,11 @@ import tools.jackson.core.JsonGenerator;
  * @param table only the replicas, the mask and the failover group of this name
  * @param events the latest events of this name, oldest first
  */
-record BrokerDetails(String name, BrokerTable table, List<LostBroker> lost, List<Event> events) {
+record BrokerDetails(String name, RegisteredBrokers table, List<LostBroker> lost, List<Event> events) {
     static final int EVENTS_SHOWN = 10;
 
-    static BrokerDetails of(String name, BrokerTable all, List<LostBroker> lost, List<Event> events) {
-        BrokerTable.Builder own = BrokerTable.newBuilder();
+    static BrokerDetails of(String name, RegisteredBrokers all, List<LostBroker> lost, List<Event> events) {
+        RegisteredBrokers.Builder own = RegisteredBrokers.newBuilder();
         all.getBrokersList().stream().filter(row -> row.getName().equals(name)).forEach(own::addBrokers);
         all.getMasksList().stream()
                 .filter(mask -> mask.getBrokerName().equals(name))

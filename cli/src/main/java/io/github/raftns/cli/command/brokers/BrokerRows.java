@@ -9,8 +9,8 @@ import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.FenceText;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.LostBroker;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ import tools.jackson.core.JsonGenerator;
 final class BrokerRows {
     private BrokerRows() {}
 
-    static void print(NsContext ns, BrokerTable brokers, List<LostBroker> lost, long now) {
+    static void print(NsContext ns, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
         List<String> headers = new ArrayList<>(List.of(
                 "CLUSTER",
                 "BROKER",
@@ -73,7 +73,7 @@ final class BrokerRows {
         BrokerSkippedTopics.print(ns, brokers);
     }
 
-    private static Map<String, Object> cells(BrokerRow row, BrokerTable brokers, long now) {
+    private static Map<String, Object> cells(BrokerRow row, RegisteredBrokers brokers, long now) {
         Map<String, Object> cells = new HashMap<>();
         cells.put("CLUSTER", row.getCluster());
         cells.put("BROKER", row.getName());
@@ -123,7 +123,7 @@ final class BrokerRows {
         return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
     }
 
-    static void write(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) {
+    static void write(JsonGenerator json, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
         json.writeStartArray();
         writeReplicas(json, brokers, lost, now);
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
@@ -136,7 +136,7 @@ final class BrokerRows {
     }
 
     /** Writes an object for each registered broker, and then one without {@code address} for each other replica. */
-    static void writeReplicas(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) {
+    static void writeReplicas(JsonGenerator json, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
         for (BrokerRow row : brokers.getBrokersList()) {
             json.writeStartObject();
@@ -165,7 +165,7 @@ final class BrokerRows {
         }
     }
 
-    private static void writeFields(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now) {
+    private static void writeFields(JsonGenerator json, BrokerRow row, RegisteredBrokers brokers, long now) {
         json.writeStringProperty("cluster", row.getCluster());
         json.writeStringProperty("name", row.getName());
         json.writeNumberProperty("id", row.getId());

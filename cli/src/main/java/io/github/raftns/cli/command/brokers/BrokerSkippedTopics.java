@@ -4,7 +4,7 @@ import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
@@ -14,13 +14,13 @@ final class BrokerSkippedTopics {
     private BrokerSkippedTopics() {}
 
     /** Adds the skipped topics that other nodes report. Only a node that has parsed a registration knows them. */
-    static BrokerTable merge(BrokerTable table, List<Answer<BrokerTable>> others) {
+    static RegisteredBrokers merge(RegisteredBrokers table, List<Answer<RegisteredBrokers>> others) {
         List<BrokerRow> elsewhere = others.stream()
                 .filter(Answer::given)
                 .flatMap(answer -> answer.value().getBrokersList().stream())
                 .filter(row -> row.getSkippedTopicsCount() > 0)
                 .toList();
-        BrokerTable.Builder merged = table.toBuilder();
+        RegisteredBrokers.Builder merged = table.toBuilder();
         for (BrokerRow.Builder row : merged.getBrokersBuilderList()) {
             elsewhere.stream()
                     .filter(other -> other.getEpoch() == row.getEpoch()
@@ -34,7 +34,7 @@ final class BrokerSkippedTopics {
     }
 
     /** Prints an empty line and a table of the skipped topics, or nothing if there are none. */
-    static void print(NsContext ns, BrokerTable brokers) {
+    static void print(NsContext ns, RegisteredBrokers brokers) {
         if (brokers.getBrokersList().stream().allMatch(row -> row.getSkippedTopicsCount() == 0)) {
             return;
         }

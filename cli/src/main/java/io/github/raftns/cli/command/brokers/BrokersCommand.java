@@ -4,6 +4,7 @@ import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.BrokerArgument;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.LossReport;
@@ -11,17 +12,16 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Suggestions;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.inspect.BrokerTables;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -59,20 +59,21 @@ public final class BrokersCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         name = argument.ifGiven().orElse(null);
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.takeWithGroups(nodes, ns.addresses());
-            Answer<BrokerTable> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::brokers);
-            List<HostPort> others = new ArrayList<>(survey.addresses());
+            ClusterStatus clusterStatus = ClusterStatus.takeWithGroups(nodes, ns.addresses());
+            Answer<RegisteredBrokers> answer =
+                    FirstAnswer.of(ns, nodes, clusterStatus.leaderFirst(), NodeConnection::brokers);
+            List<HostPort> others = new ArrayList<>(clusterStatus.addresses());
             others.remove(answer.address());
-            BrokerTable brokers =
+            RegisteredBrokers brokers =
                     ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
-            Losses losses = LossReport.read(ns, nodes, survey);
+            Losses losses = LossReport.read(ns, nodes, clusterStatus);
             List<LostBroker> lost = losses.getBrokersList().stream()
                     .filter(broker -> needsRow(broker.getName(), answer.value(), brokers))
                     .toList();
             long now = nodes.wallMillis();
-            ProvisionalNote.print(ns, survey);
-            FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "leases are not shown");
-            LossReport.warnOfNameConflicts(ns, survey);
+            ProvisionalNote.print(ns, clusterStatus);
+            FirstAnswer.warnUnlessFromLeader(ns, clusterStatus, answer, "leases are not shown");
+            LossReport.warnOfNameConflicts(ns, clusterStatus);
             if (name != null) {
                 printOne(brokers, lost, events(nodes, answer.address()), now);
                 return 0;
@@ -91,19 +92,19 @@ public final class BrokersCommand implements Callable<Integer> {
      * Returns whether a lost broker gets a row. A replica of a failover group has one already. A name without brokers
      * has no known cluster, so it is listed under any {@code --cluster}.
      */
-    private static boolean needsRow(String lost, BrokerTable all, BrokerTable chosen) {
+    private static boolean needsRow(String lost, RegisteredBrokers all, RegisteredBrokers chosen) {
         return !BrokerTables.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));
     }
 
-    private static boolean has(BrokerTable table, String name) {
+    private static boolean has(RegisteredBrokers table, String name) {
         return BrokerDetails.of(name, table, List.of(), List.of()).exists();
     }
 
-    private BrokerTable ofCluster(BrokerTable all) throws CliFailure {
+    private RegisteredBrokers ofCluster(RegisteredBrokers all) throws CliFailure {
         if (cluster.name().isEmpty()) {
             return all;
         }
-        BrokerTable chosen = BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
+        RegisteredBrokers chosen = BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
         if (name != null && has(all, name.value()) && !has(chosen, name.value())) {
             throw cluster.lacks(name.value());
         }
@@ -125,7 +126,8 @@ public final class BrokersCommand implements Callable<Integer> {
     }
 
     /** The events of a name that is gone are still shown, because they say why it was removed. */
-    private void printOne(BrokerTable brokers, List<LostBroker> lost, List<Event> events, long now) throws CliFailure {
+    private void printOne(RegisteredBrokers brokers, List<LostBroker> lost, List<Event> events, long now)
+            throws CliFailure {
         BrokerDetails details = BrokerDetails.of(name.value(), brokers, lost, events);
         if (details.exists() || !details.lost().isEmpty() || !events.isEmpty()) {
             if (ns.json()) {

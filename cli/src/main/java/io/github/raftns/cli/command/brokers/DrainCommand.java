@@ -3,6 +3,7 @@ package io.github.raftns.cli.command.brokers;
 import io.github.raftns.cli.command.BrokerArgument;
 import io.github.raftns.cli.command.BrokerSecurityOptions;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.InterruptNotice;
 import io.github.raftns.cli.command.Json;
@@ -10,7 +11,6 @@ import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.topics.DrainWait;
 import io.github.raftns.cli.topics.NameServers;
@@ -92,7 +92,8 @@ public final class DrainCommand implements Callable<Integer> {
                         ? security.longTimeoutConnector(ns.timeout())
                         : security.connector(ns.timeout());
                 Nodes nodes = ns.connect()) {
-            List<HostPort> leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
+            List<HostPort> leaderFirst =
+                    ClusterStatus.take(nodes, ns.addresses()).leaderFirst();
             NameServers servers = nodes.nameServers(leaderFirst);
             if (dryRun) {
                 Placement placement = readRoutes(servers, nodes);

@@ -2,10 +2,10 @@ package io.github.raftns.cli.command.brokers;
 
 import io.github.raftns.cli.command.BrokerArgument;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -34,7 +34,7 @@ public final class UndrainCommand implements Callable<Integer> {
         DrainReply reply;
         try (Nodes nodes = ns.connect()) {
             reply = DrainCommand.send(
-                    ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), broker, false);
+                    ns, nodes, ClusterStatus.take(nodes, ns.addresses()).leaderFirst(), broker, false);
         }
         if (ns.json()) {
             Json.print(ns.out(), reply);

@@ -9,7 +9,7 @@ import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.time.Duration;
@@ -272,7 +272,7 @@ final class Comparison {
         if (!permissions) {
             return differences;
         }
-        Answer<BrokerTable> table =
+        Answer<RegisteredBrokers> table =
                 Nodes.settled(here.address(), here.brokers()).join();
         if (!table.given()) {
             return differences;

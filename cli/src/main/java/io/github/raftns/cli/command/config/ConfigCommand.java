@@ -2,13 +2,13 @@ package io.github.raftns.cli.command.config;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
@@ -107,7 +107,7 @@ public final class ConfigCommand implements Callable<Integer> {
                 FirstAnswer.toChange(
                         ns,
                         nodes,
-                        Survey.take(nodes, ns.addresses()).leaderFirst(),
+                        ClusterStatus.take(nodes, ns.addresses()).leaderFirst(),
                         node -> node.changeSetting(setting.key(), value));
             }
             parent.print(setting, value, "the cluster has " + setting.key() + "=" + value);
@@ -137,9 +137,10 @@ public final class ConfigCommand implements Callable<Integer> {
 
     private Map<ClusterSetting, String> read() throws CliFailure {
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
-            Answer<EncodedBody> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::configuration);
-            FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "the values may be out of date");
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            Answer<EncodedBody> answer =
+                    FirstAnswer.of(ns, nodes, clusterStatus.leaderFirst(), NodeConnection::configuration);
+            FirstAnswer.warnUnlessFromLeader(ns, clusterStatus, answer, "the values may be out of date");
             Map<String, String> all = PropertiesBody.decode(answer.value().buffer());
             Map<ClusterSetting, String> values = new EnumMap<>(ClusterSetting.class);
             for (ClusterSetting setting : ClusterSetting.values()) {

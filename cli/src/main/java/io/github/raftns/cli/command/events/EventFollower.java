@@ -2,10 +2,10 @@ package io.github.raftns.cli.command.events;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -51,9 +51,9 @@ final class EventFollower {
     }
 
     /** Prints the events that come after the first answer, until the output is closed. */
-    void follow(Answer<EventBatch> first, Survey survey) throws CliFailure {
+    void follow(Answer<EventBatch> first, ClusterStatus clusterStatus) throws CliFailure {
         known.addAll(ns.addresses());
-        known.addAll(survey.addresses());
+        known.addAll(clusterStatus.addresses());
         keepIfInContact(first);
         while (!ns.outputClosed()) {
             if (source.isEmpty()) {
@@ -100,17 +100,17 @@ final class EventFollower {
 
     /** Chooses the node to poll. It changes to another history only if that has a leader and the current has none. */
     private Optional<HostPort> choose() {
-        Survey survey = Survey.take(nodes, List.copyOf(known));
-        known.addAll(survey.addresses());
-        Optional<HostPort> best = survey.present().stream()
+        ClusterStatus clusterStatus = ClusterStatus.take(nodes, List.copyOf(known));
+        known.addAll(clusterStatus.addresses());
+        Optional<HostPort> best = clusterStatus.present().stream()
                 .filter(node -> hasLeader(node.status()) || cursor.isInHistoryOf(node.status()))
-                .max(Comparator.comparing((Survey.Present node) -> hasLeader(node.status()))
+                .max(Comparator.comparing((ClusterStatus.Present node) -> hasLeader(node.status()))
                         .thenComparing(node -> cursor.isInHistoryOf(node.status()))
                         .thenComparing(node -> !node.address().equals(lastFailed))
                         .thenComparingLong(node -> node.status().getAppliedIndex()))
-                .map(Survey.Present::address);
+                .map(ClusterStatus.Present::address);
         if (best.isEmpty()) {
-            String reason = survey.failures().stream()
+            String reason = clusterStatus.failures().stream()
                     .filter(NodeFailure::refused)
                     .findFirst()
                     .map(NodeFailure::asRefusal)

@@ -3,11 +3,11 @@ package io.github.raftns.cli.command.events;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
@@ -80,10 +80,10 @@ public final class EventsCommand implements Callable<Integer> {
             long sinceMillis = since == null ? 0 : Math.max(0, nodes.wallMillis() - since.toMillis());
             // Only past events are filtered by time, so that a leader whose clock is behind hides no new one.
             EventQuery past = filter.toBuilder().setSinceMillis(sinceMillis).build();
-            Survey survey = Survey.take(nodes, ns.addresses());
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
             // The cursor needs the newest event even if none is to be shown.
             Answer<EventBatch> first = FirstAnswer.of(
-                    ns, nodes, survey.leaderFirst(), node -> EventBatch.newest(node, past, Math.max(1, limit)));
+                    ns, nodes, clusterStatus.leaderFirst(), node -> EventBatch.newest(node, past, Math.max(1, limit)));
             EventPage page = EventBatch.last(first.value().page(), limit);
             EventPrinter printer = new EventPrinter(ns);
             if (ns.json() && !follow) {
@@ -91,13 +91,13 @@ public final class EventsCommand implements Callable<Integer> {
             } else {
                 printer.print(page.getEventsList());
             }
-            FirstAnswer.warnUnlessFromLeader(ns, survey, first, "newer events may be missing");
+            FirstAnswer.warnUnlessFromLeader(ns, clusterStatus, first, "newer events may be missing");
             if (limit > 0) {
                 noteWhatIsMissing(nodes, first.address(), page, sinceMillis);
             }
             if (follow) {
                 EventCursor cursor = new EventCursor(first.value(), sinceMillis, ns::note);
-                new EventFollower(ns, nodes, filter, cursor, printer).follow(first, survey);
+                new EventFollower(ns, nodes, filter, cursor, printer).follow(first, clusterStatus);
             }
         }
         return 0;

@@ -1,12 +1,12 @@
 package io.github.raftns.cli.command.failover;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.MessageJson;
@@ -25,7 +25,7 @@ import java.util.function.Function;
 final class FailoverCaller {
     private final NsContext ns;
     private final Nodes nodes;
-    private final Survey survey;
+    private final ClusterStatus clusterStatus;
     private final List<HostPort> leaderFirst;
     private final List<FailoverStatus> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -35,12 +35,12 @@ final class FailoverCaller {
     FailoverCaller(NsContext ns, Nodes nodes) throws CliFailure {
         this.ns = ns;
         this.nodes = nodes;
-        this.survey = Survey.take(nodes, ns.addresses());
-        this.leaderFirst = survey.leaderFirst();
+        this.clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+        this.leaderFirst = clusterStatus.leaderFirst();
     }
 
-    Survey survey() {
-        return survey;
+    ClusterStatus clusterStatus() {
+        return clusterStatus;
     }
 
     Nodes nodes() {

@@ -82,7 +82,7 @@ public final class FailoverCommand {
 
         @Override
         void run(FailoverCaller caller) throws CliFailure {
-            ControllerPorts ports = new ControllerPorts(caller.survey());
+            ControllerPorts ports = new ControllerPorts(caller.clusterStatus());
             ports.warning().ifPresent(caller::warn);
             caller.sayIfEmpty(ports.whyNoGroups());
             List<FailoverStatus> groups = chosen(list(caller, ports));

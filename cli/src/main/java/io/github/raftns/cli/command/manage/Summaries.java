@@ -1,8 +1,8 @@
 package io.github.raftns.cli.command.manage;
 
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.ClusterSummary;
@@ -18,7 +18,7 @@ final class Summaries {
     /** Returns the members in the order of their ids. */
     static List<MemberSummary> members(ClusterSummary cluster) {
         return cluster.getMembersList().stream()
-                .sorted(Comparator.comparing(MemberSummary::getNodeId, Survey.BY_ID))
+                .sorted(Comparator.comparing(MemberSummary::getNodeId, ClusterStatus.BY_ID))
                 .toList();
     }
 

@@ -3,12 +3,12 @@ package io.github.raftns.cli.command.routes;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Permissions;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
@@ -55,9 +55,9 @@ public final class ExplainCommand implements Callable<Integer> {
         TopicExplanation explanation;
         long now;
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
-            answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), node -> node.explain(request));
-            explanation = AvoidedBrokers.addTo(answer.value(), clientLists(nodes, survey));
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            answer = FirstAnswer.of(ns, nodes, clusterStatus.leaderFirst(), node -> node.explain(request));
+            explanation = AvoidedBrokers.addTo(answer.value(), clientLists(nodes, clusterStatus));
             now = nodes.wallMillis();
         }
         if (ns.json()) {
@@ -73,8 +73,8 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     /** Skips a node that gives no list, which only lowers the counts of applications. {@code ns clients} reports it. */
-    private static List<ClientList> clientLists(Nodes nodes, Survey survey) {
-        return nodes.askAll(survey.addresses(), node -> node.clients(AvoidedBrokers.QUERY)).stream()
+    private static List<ClientList> clientLists(Nodes nodes, ClusterStatus clusterStatus) {
+        return nodes.askAll(clusterStatus.addresses(), node -> node.clients(AvoidedBrokers.QUERY)).stream()
                 .filter(Answer::given)
                 .map(Answer::value)
                 .toList();

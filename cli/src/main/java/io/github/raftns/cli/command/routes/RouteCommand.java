@@ -2,6 +2,7 @@ package io.github.raftns.cli.command.routes;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NodeFailure;
@@ -10,7 +11,6 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.ProvisionalNote;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
 import io.github.raftns.cli.node.NodeConnection;
@@ -77,7 +77,7 @@ public final class RouteCommand implements Callable<Integer> {
         topic = argument.required().value();
         if (outer) {
             try (Nodes nodes = ns.connect()) {
-                OuterPorts.warnUnlessOnEverywhere(ns, Survey.take(nodes, ns.addresses()));
+                OuterPorts.warnUnlessOnEverywhere(ns, ClusterStatus.take(nodes, ns.addresses()));
             }
         }
         return all ? askAll() : askOne();
@@ -110,20 +110,20 @@ public final class RouteCommand implements Callable<Integer> {
     }
 
     private int askAll() throws CliFailure {
-        Survey survey;
+        ClusterStatus clusterStatus;
         List<Answer<Optional<MarkedRoute>>> answers;
         try (Nodes nodes = ns.connect()) {
-            survey = Survey.take(nodes, ns.addresses());
-            answers = nodes.askAll(survey.addresses(), this::lookUp);
-            survey.present().stream()
+            clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            answers = nodes.askAll(clusterStatus.addresses(), this::lookUp);
+            clusterStatus.present().stream()
                     .findFirst()
                     .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));
         }
-        List<NodeFailure> failures = new ArrayList<>(survey.failures());
+        List<NodeFailure> failures = new ArrayList<>(clusterStatus.failures());
         List<String> silent = new ArrayList<>();
-        survey.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
-        survey.nonMemberNotes().forEach(ns::note);
-        ProvisionalNote.print(ns, survey);
+        clusterStatus.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
+        clusterStatus.nonMemberNotes().forEach(ns::note);
+        ProvisionalNote.print(ns, clusterStatus);
         Map<Optional<EncodedBody>, List<HostPort>> groups = new LinkedHashMap<>();
         Set<String> marks = new TreeSet<>();
         for (Answer<Optional<MarkedRoute>> answer : answers) {

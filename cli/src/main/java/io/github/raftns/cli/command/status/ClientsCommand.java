@@ -2,11 +2,11 @@ package io.github.raftns.cli.command.status;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
@@ -52,14 +52,14 @@ public final class ClientsCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         ClientReport report;
         try (Nodes nodes = ns.connect()) {
-            Survey survey = Survey.take(nodes, ns.addresses());
-            survey.requireAnswer();
-            Optional<String> mixed = survey.mixedClusters();
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            clusterStatus.requireAnswer();
+            Optional<String> mixed = clusterStatus.mixedClusters();
             if (mixed.isPresent()) {
                 throw new CliFailure(mixed.get());
             }
-            survey.nonMemberNotes().forEach(ns::note);
-            report = collect(nodes, survey);
+            clusterStatus.nonMemberNotes().forEach(ns::note);
+            report = collect(nodes, clusterStatus);
         }
         if (ns.json()) {
             Json.print(ns.out(), report);
@@ -73,22 +73,23 @@ public final class ClientsCommand implements Callable<Integer> {
         return report.getMissingCount() == 0 ? 0 : 1;
     }
 
-    private ClientReport collect(Nodes nodes, Survey survey) throws CliFailure {
+    private ClientReport collect(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
         ClientQuery query = ClientQuery.newBuilder().setSearch(search).build();
-        List<Answer<ClientList>> answers = nodes.askAll(survey.addresses(), node -> node.clients(query));
+        List<Answer<ClientList>> answers = nodes.askAll(clusterStatus.addresses(), node -> node.clients(query));
         Map<String, ClientList> lists = new LinkedHashMap<>();
-        List<Survey.Absent> absent = new ArrayList<>(survey.absent());
+        List<ClusterStatus.Absent> absent = new ArrayList<>(clusterStatus.absent());
         for (int i = 0; i < answers.size(); i++) {
-            String id = survey.present().get(i).id();
+            String id = clusterStatus.present().get(i).id();
             Answer<ClientList> answer = answers.get(i);
             if (answer.given()) {
                 lists.put(id, answer.value());
             } else {
-                absent.add(new Survey.Absent(id, NodeFailure.of(answer)));
+                absent.add(new ClusterStatus.Absent(id, NodeFailure.of(answer)));
             }
         }
         if (lists.isEmpty()) {
-            throw NodeFailure.ofRead(absent.stream().map(Survey.Absent::failure).toList());
+            throw NodeFailure.ofRead(
+                    absent.stream().map(ClusterStatus.Absent::failure).toList());
         }
         List<MissingNode> missing = absent.stream()
                 .map(node -> MissingNode.newBuilder()

@@ -2,6 +2,7 @@ package io.github.raftns.cli.command.status;
 
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.ControllerPorts;
 import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.HttpFallback;
@@ -10,7 +11,6 @@ import io.github.raftns.cli.command.LossReport;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.Timeouts;
 import io.github.raftns.rpc.codec.MessageJson;
@@ -91,7 +91,7 @@ public final class StatusCommand implements Callable<Integer> {
         StatusWait.Condition condition = until.orElse(StatusWait.Condition.HEALTHY);
         try (Nodes nodes = ns.connect()) {
             if (wait.isEmpty() && until.isEmpty()) {
-                return report(nodes, Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
+                return report(nodes, ClusterStatus.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
             }
             StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
             waiting.awaitAddresses();
@@ -100,7 +100,7 @@ public final class StatusCommand implements Callable<Integer> {
                 case READY -> waiting.untilReady(http);
                 case LEADER -> waiting.untilLeader(http);
             };
-            report(nodes, result.survey());
+            report(nodes, result.clusterStatus());
             return exitCode(result);
         }
     }
@@ -109,47 +109,48 @@ public final class StatusCommand implements Callable<Integer> {
         if (result.unmet().isPresent()) {
             throw new CliFailure(result.unmet().get());
         }
-        for (Survey.Absent node : result.survey().absent()) {
+        for (ClusterStatus.Absent node : result.clusterStatus().absent()) {
             if (!node.isAmong(ns.addresses())) {
                 ns.note(node.name() + " is a member, but not one of the nodes that were waited for");
             }
         }
-        return result.survey().isMisconfigured() ? EXIT_MISCONFIGURED : 0;
+        return result.clusterStatus().isMisconfigured() ? EXIT_MISCONFIGURED : 0;
     }
 
     /** Prints the status, and returns whether nothing is wrong. */
-    private boolean report(Nodes nodes, Survey survey) throws CliFailure {
-        Losses losses = LossReport.read(ns, nodes, survey);
-        ControllerPorts ports = new ControllerPorts(survey);
+    private boolean report(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
+        Losses losses = LossReport.read(ns, nodes, clusterStatus);
+        ControllerPorts ports = new ControllerPorts(clusterStatus);
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, survey, losses));
+            Json.print(ns.out(), json -> write(json, clusterStatus, losses));
         } else {
-            print(survey, ports.isOnAnywhere());
+            print(clusterStatus, ports.isOnAnywhere());
         }
-        survey.findings().forEach(ns::note);
-        NodeStatus leader = survey.leader().map(Survey.Present::status).orElse(NodeStatus.getDefaultInstance());
+        clusterStatus.findings().forEach(ns::note);
+        NodeStatus leader =
+                clusterStatus.leader().map(ClusterStatus.Present::status).orElse(NodeStatus.getDefaultInstance());
         leader.getGroupProblemsList().forEach(problem -> ns.note(nodesOnly ? "warning: " + problem : problem));
-        survey.warnings().forEach(ns::note);
+        clusterStatus.warnings().forEach(ns::note);
         leader.getGroupWarningsList().forEach(warning -> ns.note("warning: " + warning));
         if (ports.isOnAnywhere() || leader.getGroupProblemsCount() > 0) {
             ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
         }
         leader.getAddressWarningsList().forEach(warning -> ns.note("warning: " + warning));
-        LossReport.warnOfNameConflicts(ns, survey);
-        survey.mixedPoliciesNote().ifPresent(ns::note);
-        survey.fencedBrokersNote().ifPresent(ns::note);
+        LossReport.warnOfNameConflicts(ns, clusterStatus);
+        clusterStatus.mixedPoliciesNote().ifPresent(ns::note);
+        clusterStatus.fencedBrokersNote().ifPresent(ns::note);
         LossReport.warnOfBrokers(ns, losses);
         LossReport.warnOfTopics(ns, losses);
-        survey.nonMemberNotes().forEach(ns::note);
-        return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
+        clusterStatus.nonMemberNotes().forEach(ns::note);
+        return clusterStatus.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
     }
 
-    private void print(Survey survey, boolean failover) {
+    private void print(ClusterStatus clusterStatus, boolean failover) {
         List<String> headers = new ArrayList<>(List.of(
                 "NODE", "ADDRESS", "PROCESS", "ROLE", "TERM", "LEADER", "APPLIED", "DIGEST", "CONTACT", "BROKERS",
                 "TOPICS", "VERSION"));
-        boolean secured = survey.present().stream()
-                .map(Survey.Present::status)
+        boolean secured = clusterStatus.present().stream()
+                .map(ClusterStatus.Present::status)
                 .anyMatch(status -> !status.getAccessMode().isEmpty()
                         || !status.getRaftTlsMode().isEmpty());
         if (secured) {
@@ -158,16 +159,16 @@ public final class StatusCommand implements Callable<Integer> {
         if (failover) {
             headers.add("CONTROLLER");
         }
-        boolean outer = OuterPorts.isOnAnywhere(survey);
+        boolean outer = OuterPorts.isOnAnywhere(clusterStatus);
         if (outer) {
             headers.add("OUTER");
         }
-        boolean someAbsent = !survey.absent().isEmpty();
+        boolean someAbsent = !clusterStatus.absent().isEmpty();
         if (someAbsent) {
             headers.add("PROBLEM");
         }
         Table table = new Table(headers);
-        for (Survey.Present node : survey.present()) {
+        for (ClusterStatus.Present node : clusterStatus.present()) {
             NodeStatus status = node.status();
             String digest = status.getDigest();
             List<Object> row = new ArrayList<>(List.of(
@@ -197,7 +198,7 @@ public final class StatusCommand implements Callable<Integer> {
             }
             table.row(row);
         }
-        for (Survey.Absent node : survey.absent()) {
+        for (ClusterStatus.Absent node : clusterStatus.absent()) {
             List<Object> row = new ArrayList<>(
                     List.of(node.id(), node.address(), "", node.failure().refused() ? "REFUSED" : "UNREACHABLE"));
             row.addAll(Collections.nCopies(headers.size() - row.size() - 1, ""));
@@ -215,9 +216,9 @@ public final class StatusCommand implements Callable<Integer> {
         return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
     }
 
-    private static void write(JsonGenerator json, Survey survey, Losses losses) {
+    private static void write(JsonGenerator json, ClusterStatus clusterStatus, Losses losses) {
         json.writeStartArray();
-        for (Survey.Present node : survey.present()) {
+        for (ClusterStatus.Present node : clusterStatus.present()) {
             NodeStatus status = node.status();
             json.writeStartObject();
             json.writeStringProperty("node", node.id());
@@ -256,7 +257,7 @@ public final class StatusCommand implements Callable<Integer> {
             MessageJson.write(json, losses);
             json.writeEndObject();
         }
-        for (Survey.Absent node : survey.absent()) {
+        for (ClusterStatus.Absent node : clusterStatus.absent()) {
             json.writeStartObject();
             if (node.id().isEmpty()) {
                 json.writeNullProperty("node");

@@ -1,11 +1,11 @@
 package io.github.raftns.cli.command.status;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.HttpFallback;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.json.LenientJson;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.rpc.client.WebClient;
@@ -38,7 +38,7 @@ public final class StatusWait {
      *
      * @param unmet says in one line why the condition does not hold
      */
-    record Result(Survey survey, Optional<String> unmet) {}
+    record Result(ClusterStatus clusterStatus, Optional<String> unmet) {}
 
     private final NsContext ns;
     private final Nodes nodes;
@@ -59,18 +59,20 @@ public final class StatusWait {
 
     Result untilHealthy(boolean nodesOnly) throws CliFailure {
         while (true) {
-            Survey survey = survey();
-            if (survey.present().isEmpty() && survey.failures().stream().allMatch(NodeFailure::refused)) {
-                return new Result(survey, Optional.of("waiting does not help while every node refuses this caller"));
+            ClusterStatus clusterStatus = clusterStatus();
+            if (clusterStatus.present().isEmpty()
+                    && clusterStatus.failures().stream().allMatch(NodeFailure::refused)) {
+                return new Result(
+                        clusterStatus, Optional.of("waiting does not help while every node refuses this caller"));
             }
-            List<String> problems = new ArrayList<>(survey.findings());
-            survey.leader().map(Survey.Present::status).ifPresent(leader -> {
-                problems.addAll(nodesBehind(survey, leader));
+            List<String> problems = new ArrayList<>(clusterStatus.findings());
+            clusterStatus.leader().map(ClusterStatus.Present::status).ifPresent(leader -> {
+                problems.addAll(nodesBehind(clusterStatus, leader));
                 problems.addAll(nodesOnly ? List.of() : leader.getGroupProblemsList());
             });
             Optional<String> unmet = problems.stream().findFirst().map(why -> unmet("the cluster is not healthy", why));
             if (unmet.isEmpty() || !nextPoll()) {
-                return new Result(survey, unmet);
+                return new Result(clusterStatus, unmet);
             }
         }
     }
@@ -80,7 +82,7 @@ public final class StatusWait {
         while (unmet.isPresent() && nextPoll()) {
             unmet = firstNotReady(http);
         }
-        return new Result(survey(), unmet);
+        return new Result(clusterStatus(), unmet);
     }
 
     Result untilLeader(HttpFallback http) throws CliFailure {
@@ -89,26 +91,26 @@ public final class StatusWait {
             if (ready.unmet().isPresent()) {
                 return ready;
             }
-            Survey survey = ready.survey();
+            ClusterStatus clusterStatus = ready.clusterStatus();
             List<HostPort> given = ns.addresses();
-            boolean allAnswer = Stream.concat(survey.absent().stream(), survey.nonMembers().stream())
+            boolean allAnswer = Stream.concat(clusterStatus.absent().stream(), clusterStatus.nonMembers().stream())
                     .noneMatch(node -> node.isAmong(given));
             // A node may have been ready without a leader, and now be catching up with one.
-            Optional<String> unmet = allAnswer && survey.leader().isPresent()
+            Optional<String> unmet = allAnswer && clusterStatus.leader().isPresent()
                     ? firstNotReady(http)
                     : Optional.of(unmet(
                             "the cluster is not ready",
-                            Stream.concat(survey.findings().stream(), survey.nonMemberNotes().stream())
+                            Stream.concat(clusterStatus.findings().stream(), clusterStatus.nonMemberNotes().stream())
                                     .collect(Collectors.joining("; "))));
             if (unmet.isEmpty() || !nextPoll()) {
-                return new Result(survey, unmet);
+                return new Result(clusterStatus, unmet);
             }
         }
     }
 
-    private List<String> nodesBehind(Survey survey, NodeStatus leader) {
+    private List<String> nodesBehind(ClusterStatus clusterStatus, NodeStatus leader) {
         indexToReach = Math.min(indexToReach, leader.getAppliedIndex());
-        return survey.present().stream()
+        return clusterStatus.present().stream()
                 .filter(node -> !node.status().getLeaderId().equals(leader.getNodeId())
                         || node.status().getAppliedIndex() < indexToReach)
                 .map(node -> node.name() + " has not caught up with leader " + leader.getNodeId())
@@ -142,8 +144,8 @@ public final class StatusWait {
         }
     }
 
-    private Survey survey() throws CliFailure {
-        return Survey.takeWithGroups(nodes, ns.addresses());
+    private ClusterStatus clusterStatus() throws CliFailure {
+        return ClusterStatus.takeWithGroups(nodes, ns.addresses());
     }
 
     /** Waits until the DNS name or URL lists a node. It may list none until the first node has started. */

@@ -3,12 +3,12 @@ package io.github.raftns.cli.command.topics;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.DeliverySetting;
 import io.github.raftns.cli.topics.NameServers;
@@ -118,13 +118,14 @@ public final class TopicsCommand implements Callable<Integer> {
     /** Returns a reader that tries the leader, the other members, and then the given addresses, which may be stock. */
     NameServers nameServers(Nodes nodes) throws CliFailure {
         refuseCluster();
-        Survey survey = Survey.take(
+        ClusterStatus clusterStatus = ClusterStatus.take(
                 nodes,
                 nodes.askAll(ns.addresses(), NodeConnection::isNode).stream()
                         .filter(answer -> Boolean.TRUE.equals(answer.value()))
                         .map(Answer::address)
                         .toList());
-        Set<HostPort> all = new LinkedHashSet<>(survey.present().isEmpty() ? List.of() : survey.leaderFirst());
+        Set<HostPort> all =
+                new LinkedHashSet<>(clusterStatus.present().isEmpty() ? List.of() : clusterStatus.leaderFirst());
         all.addAll(ns.addresses());
         return nodes.nameServers(List.copyOf(all));
     }

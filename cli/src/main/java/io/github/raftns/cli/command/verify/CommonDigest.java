@@ -2,10 +2,10 @@ package io.github.raftns.cli.command.verify;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.rpc.wire.DigestReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,9 +19,9 @@ import java.util.stream.LongStream;
  * Finds the state digests of all reachable nodes at one log index. Nodes apply at their own pace and keep only the
  * latest digests, so the search starts at the lowest applied index and is repeated if the log moves on meanwhile.
  *
- * @param digests the digest of each node, in the survey's order
+ * @param digests the digest of each node, in the order of the nodes
  */
-record CommonDigest(Survey survey, long index, Map<Survey.Present, String> digests) {
+record CommonDigest(ClusterStatus clusterStatus, long index, Map<ClusterStatus.Present, String> digests) {
     private static final int ATTEMPTS = 10;
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
@@ -32,9 +32,10 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             if (attempt > 0) {
                 nodes.pause(BETWEEN_ATTEMPTS);
             }
-            Survey survey = Survey.take(nodes, ns.addresses());
-            survey.requireAnswer();
-            DigestReplies first = ask(nodes, survey, applied(survey).min().orElseThrow());
+            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
+            clusterStatus.requireAnswer();
+            DigestReplies first =
+                    ask(nodes, clusterStatus, applied(clusterStatus).min().orElseThrow());
             if (first.complete()) {
                 return first.digests();
             }
@@ -42,32 +43,33 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             // the newest index for which the slowest node has a digest.
             Optional<Long> newest = first.newestOfAll();
             if (newest.isPresent() && newest.get() != first.index()) {
-                DigestReplies second = ask(nodes, survey, newest.get());
+                DigestReplies second = ask(nodes, clusterStatus, newest.get());
                 if (second.complete()) {
                     return second.digests();
                 }
             }
-            if (applied(survey).distinct().count() == 1) {
-                return atApplied(survey);
+            if (applied(clusterStatus).distinct().count() == 1) {
+                return atApplied(clusterStatus);
             }
             problem = first.problem();
         }
         throw new CliFailure("the nodes have no digest at a common index: " + problem);
     }
 
-    private static LongStream applied(Survey survey) {
-        return survey.present().stream().mapToLong(node -> node.status().getAppliedIndex());
+    private static LongStream applied(ClusterStatus clusterStatus) {
+        return clusterStatus.present().stream().mapToLong(node -> node.status().getAppliedIndex());
     }
 
     /** Takes the digests from the nodes' statuses. All nodes must have the same applied index. */
-    private static CommonDigest atApplied(Survey survey) {
-        Map<Survey.Present, String> digests = new LinkedHashMap<>();
-        survey.present().forEach(node -> digests.put(node, node.status().getDigest()));
-        return new CommonDigest(survey, applied(survey).findFirst().orElseThrow(), digests);
+    private static CommonDigest atApplied(ClusterStatus clusterStatus) {
+        Map<ClusterStatus.Present, String> digests = new LinkedHashMap<>();
+        clusterStatus.present().forEach(node -> digests.put(node, node.status().getDigest()));
+        return new CommonDigest(
+                clusterStatus, applied(clusterStatus).findFirst().orElseThrow(), digests);
     }
 
-    private static DigestReplies ask(Nodes nodes, Survey survey, long index) throws CliFailure {
-        List<Answer<DigestReply>> answers = nodes.askAll(survey.addresses(), node -> node.digestAt(index));
+    private static DigestReplies ask(Nodes nodes, ClusterStatus clusterStatus, long index) throws CliFailure {
+        List<Answer<DigestReply>> answers = nodes.askAll(clusterStatus.addresses(), node -> node.digestAt(index));
         List<NodeFailure> refusals = answers.stream()
                 .filter(answer -> !answer.given())
                 .map(NodeFailure::of)
@@ -76,11 +78,11 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         if (!refusals.isEmpty()) {
             throw NodeFailure.ofRead(refusals);
         }
-        return new DigestReplies(survey, index, answers);
+        return new DigestReplies(clusterStatus, index, answers);
     }
 
-    /** @param answers in the order of the survey's nodes */
-    private record DigestReplies(Survey survey, long index, List<Answer<DigestReply>> answers) {
+    /** @param answers in the order of the nodes */
+    private record DigestReplies(ClusterStatus clusterStatus, long index, List<Answer<DigestReply>> answers) {
         boolean complete() {
             return answers.stream()
                     .allMatch(answer -> answer.given() && answer.value().getKnown());
@@ -102,11 +104,12 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         }
 
         CommonDigest digests() {
-            Map<Survey.Present, String> digests = new LinkedHashMap<>();
+            Map<ClusterStatus.Present, String> digests = new LinkedHashMap<>();
             for (int i = 0; i < answers.size(); i++) {
-                digests.put(survey.present().get(i), answers.get(i).value().getDigest());
+                digests.put(
+                        clusterStatus.present().get(i), answers.get(i).value().getDigest());
             }
-            return new CommonDigest(survey, index, digests);
+            return new CommonDigest(clusterStatus, index, digests);
         }
 
         String problem() {
@@ -117,7 +120,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
                         ? "keeps digests of " + answer.value().getOldestIndex() + " to "
                                 + answer.value().getNewestIndex()
                         : answer.problem();
-                known.add(survey.present().get(i).name() + ": " + says);
+                known.add(clusterStatus.present().get(i).name() + ": " + says);
             }
             return String.join("; ", known);
         }

@@ -2,11 +2,11 @@ package io.github.raftns.cli.command.verify;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Nodes;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.wire.BucketReply;
-import io.github.raftns.rpc.wire.MarkReply;
+import io.github.raftns.rpc.wire.CompareReply;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RowDigest;
 import java.time.Duration;
@@ -25,19 +25,19 @@ import java.util.TreeSet;
  * Compares the state of all nodes at one comparison entry. Each node recomputes its digest from its stored rows and
  * from the view that serves lookups. Buckets that differ are then compared row by row.
  *
- * @param recounts the recomputed digests of each node, in the survey's order
+ * @param recounts the recomputed digests of each node, in the order of the nodes
  * @param rows the rows that differ, sorted by key
  * @param problems nodes that could not be recounted, one line each
  */
 record DeepComparison(
-        long index, Map<Survey.Present, RecountReply> recounts, List<DifferingRow> rows, List<String> problems) {
+        long index, Map<ClusterStatus.Present, RecountReply> recounts, List<DifferingRow> rows, List<String> problems) {
     /** A node that lags gets ten seconds to apply the comparison entry. */
     private static final int ATTEMPTS = 50;
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
     /** Identifies one copy of the state: the stored rows or the view of one node. */
-    record Holder(Survey.Present node, Source source) {
+    record Holder(ClusterStatus.Present node, Source source) {
         boolean voter() {
             return node.voter();
         }
@@ -69,16 +69,16 @@ record DeepComparison(
         List<Holder> odd() {
             return Majority.odd(held, Holder::voter).stream()
                     .sorted(Comparator.comparing(
-                                    (Holder holder) -> holder.node().id(), Survey.BY_ID)
+                                    (Holder holder) -> holder.node().id(), ClusterStatus.BY_ID)
                             .thenComparing(Holder::source))
                     .toList();
         }
     }
 
-    static DeepComparison run(Nodes nodes, Survey survey) throws CliFailure {
+    static DeepComparison run(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
         List<String> problems = new ArrayList<>();
-        long index = mark(nodes, survey);
-        Map<Survey.Present, RecountReply> recounts = recount(nodes, survey, index, problems);
+        long index = mark(nodes, clusterStatus);
+        Map<ClusterStatus.Present, RecountReply> recounts = recount(nodes, clusterStatus, index, problems);
         SortedMap<String, Map<Holder, String>> held = new TreeMap<>();
         for (int bucket : differingBuckets(recounts)) {
             readBucket(nodes, index, bucket, recounts.keySet(), held, problems);
@@ -95,7 +95,7 @@ record DeepComparison(
     /** Returns one line for each difference. The line for a row names the node, the index and the key. */
     List<String> findings() {
         List<String> findings = new ArrayList<>();
-        Map<Survey.Present, String> running = new LinkedHashMap<>();
+        Map<ClusterStatus.Present, String> running = new LinkedHashMap<>();
         recounts.forEach((node, recount) -> {
             running.put(node, recount.getRunningDigest());
             if (!recount.getRunningDigest().equals(recount.getRowsDigest())) {
@@ -107,10 +107,10 @@ record DeepComparison(
                         + recount.getViewDigest() + " and " + recount.getRowsDigest());
             }
         });
-        Majority.odd(running, Survey.Present::voter)
+        Majority.odd(running, ClusterStatus.Present::voter)
                 .forEach(node -> findings.add(node.name() + " differs at index " + index + ": digest "
                         + running.get(node)
-                        + (Majority.of(running, Survey.Present::voter).isPresent() ? "" : ", and no majority")));
+                        + (Majority.of(running, ClusterStatus.Present::voter).isPresent() ? "" : ", and no majority")));
         for (DifferingRow row : rows) {
             String expected = Majority.of(row.held(), Holder::voter)
                     .map(value -> "the majority has " + (value.isEmpty() ? "no such row" : value))
@@ -124,13 +124,13 @@ record DeepComparison(
         return findings;
     }
 
-    private static long mark(Nodes nodes, Survey survey) throws CliFailure {
-        List<Survey.Present> order = new ArrayList<>();
-        survey.leader().ifPresent(order::add);
-        survey.present().stream().filter(node -> !order.contains(node)).forEach(order::add);
+    private static long mark(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
+        List<ClusterStatus.Present> order = new ArrayList<>();
+        clusterStatus.leader().ifPresent(order::add);
+        clusterStatus.present().stream().filter(node -> !order.contains(node)).forEach(order::add);
         List<String> refused = new ArrayList<>();
-        for (Survey.Present node : order) {
-            Answer<MarkReply> answer = nodes.ask(node.address(), NodeConnection::mark);
+        for (ClusterStatus.Present node : order) {
+            Answer<CompareReply> answer = nodes.ask(node.address(), NodeConnection::logComparisonEntry);
             if (answer.given()) {
                 return answer.value().getIndex();
             }
@@ -139,18 +139,18 @@ record DeepComparison(
         throw new CliFailure("no marker could be written to the log: " + String.join("; ", refused));
     }
 
-    private static Map<Survey.Present, RecountReply> recount(
-            Nodes nodes, Survey survey, long index, List<String> problems) {
-        Map<Survey.Present, RecountReply> done = new LinkedHashMap<>();
-        survey.present().forEach(node -> done.put(node, null)); // This fixes the map's order.
-        List<Survey.Present> left = new ArrayList<>(survey.present());
+    private static Map<ClusterStatus.Present, RecountReply> recount(
+            Nodes nodes, ClusterStatus clusterStatus, long index, List<String> problems) {
+        Map<ClusterStatus.Present, RecountReply> done = new LinkedHashMap<>();
+        clusterStatus.present().forEach(node -> done.put(node, null)); // This fixes the map's order.
+        List<ClusterStatus.Present> left = new ArrayList<>(clusterStatus.present());
         for (int attempt = 0; attempt < ATTEMPTS && !left.isEmpty(); attempt++) {
             if (attempt > 0) {
                 nodes.pause(BETWEEN_ATTEMPTS);
             }
-            List<Survey.Present> asked = List.copyOf(left);
-            List<Answer<RecountReply>> answers =
-                    nodes.askAll(asked.stream().map(Survey.Present::address).toList(), node -> node.recount(index));
+            List<ClusterStatus.Present> asked = List.copyOf(left);
+            List<Answer<RecountReply>> answers = nodes.askAll(
+                    asked.stream().map(ClusterStatus.Present::address).toList(), node -> node.recount(index));
             for (int i = 0; i < asked.size(); i++) {
                 Answer<RecountReply> answer = answers.get(i);
                 if (!answer.given()) {
@@ -169,7 +169,7 @@ record DeepComparison(
     }
 
     /** Returns the buckets whose digest is not the same in the rows and the views of all nodes. */
-    private static SortedSet<Integer> differingBuckets(Map<Survey.Present, RecountReply> recounts) {
+    private static SortedSet<Integer> differingBuckets(Map<ClusterStatus.Present, RecountReply> recounts) {
         SortedMap<Integer, Set<String>> values = new TreeMap<>();
         int holders = 0;
         Map<Integer, Integer> seen = new TreeMap<>();
@@ -196,12 +196,12 @@ record DeepComparison(
             Nodes nodes,
             long index,
             int bucket,
-            Set<Survey.Present> from,
+            Set<ClusterStatus.Present> from,
             SortedMap<String, Map<Holder, String>> held,
             List<String> problems) {
-        List<Survey.Present> asked = List.copyOf(from);
-        List<Answer<BucketReply>> answers =
-                nodes.askAll(asked.stream().map(Survey.Present::address).toList(), node -> node.bucket(index, bucket));
+        List<ClusterStatus.Present> asked = List.copyOf(from);
+        List<Answer<BucketReply>> answers = nodes.askAll(
+                asked.stream().map(ClusterStatus.Present::address).toList(), node -> node.bucket(index, bucket));
         Map<Holder, List<RowDigest>> read = new LinkedHashMap<>();
         for (int i = 0; i < asked.size(); i++) {
             Answer<BucketReply> answer = answers.get(i);

@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.verify;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class VerifyCommand implements Callable<Integer> {
         try (Nodes nodes = ns.connect()) {
             common = CommonDigest.find(nodes, ns);
             if (deep) {
-                recounted = DeepComparison.run(nodes, common.survey());
+                recounted = DeepComparison.run(nodes, common.clusterStatus());
             }
         }
         List<String> problems = problems(common, recounted);
@@ -56,16 +56,19 @@ public final class VerifyCommand implements Callable<Integer> {
             }
         }
         problems.forEach(ns::note);
-        common.survey().nonMemberNotes().forEach(ns::note);
+        common.clusterStatus().nonMemberNotes().forEach(ns::note);
         return problems.isEmpty() ? 0 : 1;
     }
 
     private static List<String> problems(CommonDigest common, DeepComparison recounted) {
         List<String> problems = new ArrayList<>();
-        common.survey().absent().forEach(node -> problems.add(node.name() + " cannot be asked: " + node.problem()));
-        common.survey().mixedClusters().ifPresent(problems::add);
-        boolean majority = Majority.of(common.digests(), Survey.Present::voter).isPresent();
-        for (Survey.Present node : Majority.odd(common.digests(), Survey.Present::voter)) {
+        common.clusterStatus()
+                .absent()
+                .forEach(node -> problems.add(node.name() + " cannot be asked: " + node.problem()));
+        common.clusterStatus().mixedClusters().ifPresent(problems::add);
+        boolean majority =
+                Majority.of(common.digests(), ClusterStatus.Present::voter).isPresent();
+        for (ClusterStatus.Present node : Majority.odd(common.digests(), ClusterStatus.Present::voter)) {
             problems.add(node.name() + " differs at index " + common.index() + ": digest "
                     + common.digests().get(node) + (majority ? "" : ", and no majority"));
         }
@@ -98,7 +101,7 @@ public final class VerifyCommand implements Callable<Integer> {
         json.writeBooleanProperty("equal", problems.isEmpty());
         json.writeNumberProperty("index", common.index());
         json.writeArrayPropertyStart("nodes");
-        for (Map.Entry<Survey.Present, String> entry : common.digests().entrySet()) {
+        for (Map.Entry<ClusterStatus.Present, String> entry : common.digests().entrySet()) {
             json.writeStartObject();
             json.writeStringProperty("node", entry.getKey().id());
             json.writeStringProperty("address", entry.getKey().address().toString());

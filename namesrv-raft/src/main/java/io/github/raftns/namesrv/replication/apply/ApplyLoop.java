@@ -15,7 +15,7 @@ import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateFault;
@@ -139,7 +139,7 @@ public final class ApplyLoop extends StateMachineAdapter {
                     "the cluster has moved to feature level " + change.next().featureLevel()
                             + ", but this release supports only level " + supportedLevel + "; upgrade this node");
         }
-        progress.applied(batch.apply(index, new Term(entries.getTerm()), entry), command instanceof MarkState);
+        progress.applied(batch.apply(index, new Term(entries.getTerm()), entry), command instanceof CompareState);
     }
 
     private void publish(AppliedBatch applied, BatchProgress progress) {
@@ -225,7 +225,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         private boolean mark;
         private Proposal latest; // of the last entry; null if another node proposed it
 
-        /** A batch ends at a {@code MarkState}, so that the state on disk is the state at that entry. */
+        /** A batch ends at a {@code CompareState}, so that the state on disk is the state at that entry. */
         boolean mayGrow(ReplicationLimits limits) {
             return !mark && entries < limits.batchEntriesMax() && bytes < limits.batchBytesMax();
         }

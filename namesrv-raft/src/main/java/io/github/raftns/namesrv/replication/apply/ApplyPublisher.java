@@ -43,7 +43,9 @@ public final class ApplyPublisher {
         indexes.advance(point.index());
     }
 
-    /** @param marked a snapshot of the state for the listener if the batch ends with a {@code MarkState}, else null */
+    /**
+     * @param marked a snapshot of the state for the listener if the batch ends with a {@code CompareState}, else null
+     */
     void applied(AppliedBatch batch, StoreSnapshot marked) {
         listener.applied(batch.applied(), batch.changes());
         batch.events().forEach(listener::recorded);

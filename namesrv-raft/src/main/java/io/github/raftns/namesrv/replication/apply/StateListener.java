@@ -29,7 +29,7 @@ public interface StateListener {
      */
     void reset(AppliedPoint point, Reads rows);
 
-    /** Passes the state at a {@code MarkState} entry. The listener owns the handle and must close it. */
+    /** Passes the state at a {@code CompareState} entry. The listener owns the handle and must close it. */
     void marked(AppliedPoint point, StoreSnapshot state);
 
     /**

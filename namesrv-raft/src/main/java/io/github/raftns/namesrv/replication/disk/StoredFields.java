@@ -11,8 +11,8 @@ import io.github.raftns.namesrv.wire.CommandWire.CommandEnvelope;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.ClusterSetting;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.offline.OfflineDirectory.Entry;
@@ -45,7 +45,7 @@ final class StoredFields {
         return new Entry(index, term, command.getJsonName(), fields);
     }
 
-    /** Returns one row, or one for each topic of a chunk. */
+    /** Returns one row, or one for each topic of a packed bucket. */
     static List<Row> rows(String key, byte[] value) throws InvalidProtocolBufferException {
         String kind = key.split("/", 2)[0];
         if (!kind.equals("topics")) {
@@ -91,11 +91,11 @@ final class StoredFields {
 
     /** Shows the topics of every format in one form. */
     private static Map<String, Object> fieldsOfRegistration(ValueWire.Registration registration) {
-        Map<String, Map<String, Object>> topics = topicsOf(registration.getTopicChunksList());
+        Map<String, Map<String, Object>> topics = topicsOf(registration.getPackedBucketsList());
         registration.getTopicsList().forEach(topic -> topics.put(topic.getName(), fieldsOf(topic.getSettings())));
         Map<String, Object> fields = fieldsOf(
-                registration.toBuilder().clearTopics().clearTopicChunks().build());
-        fields.remove("topicChunks");
+                registration.toBuilder().clearTopics().clearPackedBuckets().build());
+        fields.remove("packedBuckets");
         fields.put("topics", topics);
         return fields;
     }
@@ -119,9 +119,9 @@ final class StoredFields {
         };
     }
 
-    private static Map<String, Map<String, Object>> topicsOf(List<ByteString> chunks) {
-        TopicSet topics = TopicSet.ofChunks(chunks.stream()
-                .map(chunk -> TopicChunk.parse(chunk.toByteArray()))
+    private static Map<String, Map<String, Object>> topicsOf(List<ByteString> packedBuckets) {
+        TopicSet topics = TopicSet.ofPacked(packedBuckets.stream()
+                .map(packed -> PackedBucket.parse(packed.toByteArray()))
                 .toList());
         TopicSet unpinned = topics.withoutPinned();
         Map<String, Map<String, Object>> byName = new TreeMap<>();

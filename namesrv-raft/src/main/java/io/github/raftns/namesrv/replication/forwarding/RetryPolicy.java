@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -14,8 +14,8 @@ import io.github.raftns.namesrv.state.request.LeaderRequest;
  * Decides which requests may be sent again when the outcome of an earlier attempt is unknown.
  *
  * <p>A registration is compared with the state on every attempt. An unregister names the epoch of its registration, so
- * a second one finds nothing to remove. A {@code MarkState} changes nothing. A repeated deletion or permission change
- * could undo a write that came in between, so it is retried only as part of a session. Stateless.
+ * a second one finds nothing to remove. A {@code CompareState} changes nothing. A repeated deletion or permission
+ * change could undo a write that came in between, so it is retried only as part of a session. Stateless.
  */
 final class RetryPolicy {
     private RetryPolicy() {}
@@ -36,7 +36,7 @@ final class RetryPolicy {
         }
         Command command = direct.command();
         return command instanceof UnregisterBroker
-                || command instanceof MarkState
+                || command instanceof CompareState
                 || command instanceof ChangeMembership
                 || (command instanceof ChangeSettings change && change.initial()) // it never overwrites
                 || command instanceof SequencedWrite // the session filters out duplicates

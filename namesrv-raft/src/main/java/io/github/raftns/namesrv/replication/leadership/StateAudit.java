@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Exposes digests of this node's state, so that nodes can be compared at a common log index. At a comparison entry
- * ({@code MarkState}), every node keeps its state so that the digest can be recomputed. Any thread.
+ * ({@code CompareState}), every node keeps its state so that the digest can be recomputed. Any thread.
  */
 public interface StateAudit {
     /** Returns the digest after the entry at this index, if it is among the last 4,096 since the start. */

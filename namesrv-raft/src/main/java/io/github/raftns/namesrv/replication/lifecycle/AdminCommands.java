@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Routes each command of the operator to the node that can carry it out: the leader, or the source of a recovery. It
- * runs on the lifecycle's thread, with a survey that began after the command arrived.
+ * runs on the lifecycle's thread, with the reports of a round that began after the command arrived.
  */
 final class AdminCommands {
     private final LifecycleSettings settings;
@@ -33,79 +33,79 @@ final class AdminCommands {
     }
 
     /** Answers the call, now or later, and returns the history that this node must found for it. */
-    Optional<Founding> execute(Call call, Survey survey, Optional<RaftRuntime> runtime) {
+    Optional<Founding> execute(Call call, MemberReports reports, Optional<RaftRuntime> runtime) {
         if (call.request().hasRecover()) {
-            return recover(call, survey);
+            return recover(call, reports);
         }
-        if (forwardToLeader(call, survey)) {
+        if (forwardToLeader(call, reports)) {
             return Optional.empty();
         }
         if (call.request().hasListMembers()) {
-            answer(call, AdminReplies.now(AdminResult.DONE, ""), survey);
-        } else if (survey.self().leads()) {
-            answer(call, new MemberCommands(runtime.orElseThrow(), survey, call.request()).execute(), survey);
+            answer(call, AdminReplies.now(AdminResult.DONE, ""), reports);
+        } else if (reports.self().leads()) {
+            answer(call, new MemberCommands(runtime.orElseThrow(), reports, call.request()).execute(), reports);
         } else {
-            answer(call, AdminReplies.now(AdminResult.UNAVAILABLE, "the cluster has no leader now"), survey);
+            answer(call, AdminReplies.now(AdminResult.UNAVAILABLE, "the cluster has no leader now"), reports);
         }
         return Optional.empty();
     }
 
     /** Passes the call on if it is one for the leader and another node leads. Any thread may call this. */
-    boolean forwardToLeader(Call call, Survey survey) {
-        Optional<NodeReport> leader = survey.ownLeader()
-                .or(() -> survey.leaders().stream().findFirst())
-                .filter(found -> !found.equals(survey.self())
+    boolean forwardToLeader(Call call, MemberReports reports) {
+        Optional<NodeReport> leader = reports.ownLeader()
+                .or(() -> reports.leaders().stream().findFirst())
+                .filter(found -> !found.equals(reports.self())
                         && call.mayForward()
                         && !call.request().hasRecover());
-        leader.ifPresent(found -> forward(call, found, survey));
+        leader.ifPresent(found -> forward(call, found, reports));
         return leader.isPresent();
     }
 
-    private Optional<Founding> recover(Call call, Survey survey) {
-        RecoveryPlanner planner = new RecoveryPlanner(survey, settings.listed());
+    private Optional<Founding> recover(Call call, MemberReports reports) {
+        RecoveryPlanner planner = new RecoveryPlanner(reports, settings.listed());
         RecoveryPlanner.Result result = planner.plan(call.request().getRecover());
         if (!(result instanceof RecoveryPlanner.Confirmed confirmed)) {
-            answer(call, CompletableFuture.completedFuture(((RecoveryPlanner.FinalReply) result).reply()), survey);
-        } else if (confirmed.source().equals(survey.self())) {
+            answer(call, CompletableFuture.completedFuture(((RecoveryPlanner.FinalReply) result).reply()), reports);
+        } else if (confirmed.source().equals(reports.self())) {
             Optional<String> notSaved = saveState.get();
             if (notSaved.isPresent()) {
                 String why =
-                        "node " + survey.self().id() + " has the newest state, but cannot save it: " + notSaved.get()
+                        "node " + reports.self().id() + " has the newest state, but cannot save it: " + notSaved.get()
                                 + ". Repair its disk and repeat the command, or stop it and name it with --lost";
-                answer(call, AdminReplies.now(AdminResult.REFUSED, why), survey);
+                answer(call, AdminReplies.now(AdminResult.REFUSED, why), reports);
                 return Optional.empty();
             }
             AdminReply begun =
                     AdminReplies.of(
                                     AdminResult.PENDING,
-                                    "recovering from node " + survey.self().id())
+                                    "recovering from node " + reports.self().id())
                             .toBuilder()
                             .setPlan(confirmed.plan())
                             .build();
-            answer(call, CompletableFuture.completedFuture(begun), survey);
+            answer(call, CompletableFuture.completedFuture(begun), reports);
             return Optional.of(planner.founding(confirmed.history(), ids.get()));
         } else if (call.mayForward()) {
-            forward(call, confirmed.source(), survey);
+            forward(call, confirmed.source(), reports);
         } else {
             answer(
                     call,
                     AdminReplies.now(AdminResult.UNAVAILABLE, "the nodes disagree on who has the newest log"),
-                    survey);
+                    reports);
         }
         return Optional.empty();
     }
 
-    private void forward(Call call, NodeReport target, Survey survey) {
+    private void forward(Call call, NodeReport target, MemberReports reports) {
         AdminReply silent = AdminReplies.of(AdminResult.UNAVAILABLE, "node " + target.id() + " did not answer");
         AdminRequest withoutToken = call.request().toBuilder().clearToken().build();
         answer(
                 call,
                 calls.administer(target.node().raft(), withoutToken).thenApply(reply -> reply.orElse(silent)),
-                survey);
+                reports);
     }
 
-    private void answer(Call call, CompletionStage<AdminReply> result, Survey survey) {
-        ClusterSummary summary = AdminReplies.summary(survey, settings.listed());
+    private void answer(Call call, CompletionStage<AdminReply> result, MemberReports reports) {
+        ClusterSummary summary = AdminReplies.summary(reports, settings.listed());
         result.whenComplete((reply, failure) -> {
             if (failure != null) {
                 call.reply().completeExceptionally(failure);

@@ -32,22 +32,22 @@ public final class AdminReplies {
     }
 
     /** Describes the cluster as this node sees it. Without any known membership, it lists {@code raft.peers}. */
-    static ClusterSummary summary(Survey survey, List<Member> listed) {
-        Optional<History> history = survey.currentHistories().stream()
-                .min(Comparator.comparing(candidate -> !survey.self().isIn(candidate)));
-        Optional<NodeReport> leader = history.flatMap(survey::leaderOf);
-        Membership membership = history.map(survey::newestMembership).orElse(Membership.NONE);
+    static ClusterSummary summary(MemberReports reports, List<Member> listed) {
+        Optional<History> history = reports.currentHistories().stream()
+                .min(Comparator.comparing(candidate -> !reports.self().isIn(candidate)));
+        Optional<NodeReport> leader = history.flatMap(reports::leaderOf);
+        Membership membership = history.map(reports::newestMembership).orElse(Membership.NONE);
         RaftConfiguration configuration = leader.map(NodeReport::configuration)
-                .orElseGet(() -> history.map(survey::newestConfiguration).orElse(RaftConfiguration.NONE));
+                .orElseGet(() -> history.map(reports::newestConfiguration).orElse(RaftConfiguration.NONE));
         ClusterSummary.Builder summary = ClusterSummary.newBuilder()
-                .setClusterId(survey.self().clusterId().map(UUID::toString).orElse(""))
+                .setClusterId(reports.self().clusterId().map(UUID::toString).orElse(""))
                 .setHistoryId(history.map(found -> found.id().toString()).orElse(""))
                 .setLeaderId(leader.map(found -> found.id().value()).orElse(""))
                 .setFeatureLevel(membership.featureLevel())
-                .setSupportedFeatureLevel(survey.levelSupportedBy(membership))
-                .setFailuresTolerated(failuresTolerated(survey, configuration));
+                .setSupportedFeatureLevel(reports.levelSupportedBy(membership))
+                .setFailuresTolerated(failuresTolerated(reports, configuration));
         for (ClusterMember row : membership.orElseExpect(listed)) {
-            Optional<NodeReport> report = row.peer().flatMap(survey::of).or(() -> survey.of(row.id()));
+            Optional<NodeReport> report = row.peer().flatMap(reports::of).or(() -> reports.of(row.id()));
             MemberSummary.Builder member = describe(row, configuration).setState(state(row, report, history));
             report.ifPresent(answer -> addReported(member, answer, leader));
             summary.addMembers(member);
@@ -55,10 +55,10 @@ public final class AdminReplies {
         return summary.build();
     }
 
-    private static int failuresTolerated(Survey survey, RaftConfiguration configuration) {
+    private static int failuresTolerated(MemberReports reports, RaftConfiguration configuration) {
         Set<Peer> voters = configuration.voters();
         int answering =
-                (int) voters.stream().flatMap(peer -> survey.of(peer).stream()).count();
+                (int) voters.stream().flatMap(peer -> reports.of(peer).stream()).count();
         return answering - (voters.size() / 2 + 1);
     }
 

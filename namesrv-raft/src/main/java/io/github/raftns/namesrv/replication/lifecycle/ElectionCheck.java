@@ -26,8 +26,8 @@ final class ElectionCheck {
     }
 
     /** Returns whether this node should stand for election now, without a pre-vote. */
-    boolean mustStand(Survey survey) {
-        if (!isBlocked(survey)) {
+    boolean mustStand(MemberReports reports) {
+        if (!isBlocked(reports)) {
             blockedSinceNanos = OptionalLong.empty();
         } else if (blockedSinceNanos.isEmpty()) {
             blockedSinceNanos = OptionalLong.of(clock.nanoTime());
@@ -38,15 +38,15 @@ final class ElectionCheck {
         return false;
     }
 
-    private static boolean isBlocked(Survey survey) {
-        NodeReport self = survey.self();
+    private static boolean isBlocked(MemberReports reports) {
+        NodeReport self = reports.self();
         Peer peer = self.peer().orElseThrow();
-        if (survey.ownLeader().isPresent() || !hasVoter(self, peer)) {
+        if (reports.ownLeader().isPresent() || !hasVoter(self, peer)) {
             return false;
         }
-        List<NodeReport> wouldVote = MembershipReconciler.runningPeers(survey).stream()
+        List<NodeReport> wouldVote = MembershipReconciler.runningPeers(reports).stream()
                 .filter(voter -> hasVoter(self, voter))
-                .flatMap(voter -> survey.of(voter).stream())
+                .flatMap(voter -> reports.of(voter).stream())
                 .filter(voter -> voter.lastLog().compareTo(self.lastLog()) <= 0)
                 .toList();
         // Of the voters with the same log only one stands, so that they do not split the votes.

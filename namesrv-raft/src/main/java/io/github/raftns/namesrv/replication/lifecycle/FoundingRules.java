@@ -50,24 +50,24 @@ final class FoundingRules {
     }
 
     /** Chooses the step of an empty node that has heard only empty nodes. */
-    Step start(Survey survey) throws CannotRun {
+    Step start(MemberReports reports) throws CannotRun {
         if (settings.bootstrap() == Bootstrap.NEVER) {
             return new Step.Wait("the data directory is empty, no cluster answers, and raft.bootstrap=never forbids"
-                    + " founding one" + otherClusters(survey));
+                    + " founding one" + otherClusters(reports));
         }
         if (listeningSinceNanos.isEmpty()) {
             listeningSinceNanos = OptionalLong.of(clock.nanoTime());
         }
         verifyBackup();
-        Optional<String> obstacle = disagreement(survey);
+        Optional<String> obstacle = disagreement(reports);
         if (obstacle.isPresent()) {
             return new Step.Wait(obstacle.get());
         }
-        boolean restores = survey.all().anyMatch(report -> report.backup().isPresent());
+        boolean restores = reports.all().anyMatch(report -> report.backup().isPresent());
         boolean byMajority = settings.bootstrap() == Bootstrap.MAJORITY && !restores;
         List<Member> members = settings.listed();
         Step step = agree(
-                survey,
+                reports,
                 members,
                 byMajority ? members.size() / 2 + 1 : members.size(),
                 restores
@@ -79,8 +79,8 @@ final class FoundingRules {
     }
 
     /** Chooses the step of a node on a format 1 directory. */
-    Step migrate(Survey survey) {
-        int voters = survey.self().disk().formatOneVoters();
+    Step migrate(MemberReports reports) {
+        int voters = reports.self().disk().formatOneVoters();
         if (voters > 1 && voters != settings.listed().size()) {
             return new Step.Refuse(
                     "the data directory belongs to a cluster of " + voters + " nodes, but raft.peers lists "
@@ -88,7 +88,7 @@ final class FoundingRules {
         }
         List<Member> members = voters == 1 ? List.of(settings.self()) : settings.listed();
         return agree(
-                survey,
+                reports,
                 members,
                 members.size() / 2 + 1,
                 "the migration from format 1 needs a majority of the nodes with their data and this release"
@@ -108,19 +108,19 @@ final class FoundingRules {
         backup = Optional.of(verified);
     }
 
-    private static Optional<String> disagreement(Survey survey) {
-        NodeReport self = survey.self();
-        for (NodeReport other : survey.others()) {
+    private static Optional<String> disagreement(MemberReports reports) {
+        NodeReport self = reports.self();
+        for (NodeReport other : reports.others()) {
             if (!other.listed().equals(self.listed())) {
                 return Optional.of("raft.peers lists " + self.listed() + " here but " + other.listed() + " on node "
                         + other.id() + "; a first start needs the same list on all nodes");
             }
         }
-        if (survey.all().map(NodeReport::id).distinct().count() < survey.all().count()) {
+        if (reports.all().map(NodeReport::id).distinct().count() < reports.all().count()) {
             return Optional.of("two nodes have the same raft.nodeId; give each its own");
         }
         List<NodeReport> restoring =
-                survey.all().filter(report -> report.backup().isPresent()).toList();
+                reports.all().filter(report -> report.backup().isPresent()).toList();
         if (restoring.stream().anyMatch(report -> report.backup().get().isEmpty())) {
             return Optional.of("the backup that raft.restoreFrom names is being verified");
         }
@@ -137,14 +137,14 @@ final class FoundingRules {
                 < settings.listenBeforeFounding().toNanos();
     }
 
-    private Step agree(Survey survey, List<Member> members, int needed, String rule) {
-        NodeReport self = survey.self();
+    private Step agree(MemberReports reports, List<Member> members, int needed, String rule) {
+        NodeReport self = reports.self();
         Optional<Promise> promise = self.disk().promise();
         if (promise.isPresent() && !promise.get().founder().equals(self.id())) {
-            return keepOrWithdraw(survey, promise.get());
+            return keepOrWithdraw(reports, promise.get());
         }
         List<NodeReport> present = members.stream()
-                .flatMap(member -> survey.of(member.id()).stream())
+                .flatMap(member -> reports.of(member.id()).stream())
                 .filter(report -> report.is(self.disk().condition()))
                 .sorted(BEST_FOUNDER_FIRST)
                 .toList();
@@ -153,7 +153,7 @@ final class FoundingRules {
                     .filter(member ->
                             present.stream().noneMatch(report -> report.id().equals(member.id())))
                     .toList();
-            return new Step.Wait("waiting for the nodes " + missing + ": " + rule + otherClusters(survey));
+            return new Step.Wait("waiting for the nodes " + missing + ": " + rule + otherClusters(reports));
         }
         NodeReport founder = present.get(0);
         if (!founder.id().equals(self.id())) {
@@ -167,11 +167,11 @@ final class FoundingRules {
                 .count();
         return promised < needed
                 ? new Step.Wait("founding the cluster: waiting for the other nodes to agree")
-                : new Step.Found(founding(survey, promise.get().historyId(), members));
+                : new Step.Found(founding(reports, promise.get().historyId(), members));
     }
 
-    private static Step keepOrWithdraw(Survey survey, Promise promise) {
-        boolean withdrawn = survey.of(promise.founder())
+    private static Step keepOrWithdraw(MemberReports reports, Promise promise) {
+        boolean withdrawn = reports.of(promise.founder())
                 .filter(founder -> !founder.disk().promise().equals(Optional.of(promise)))
                 .isPresent();
         return withdrawn ? new Step.StorePromise(Optional.empty()) : waitForFounder(promise.founder());
@@ -190,11 +190,11 @@ final class FoundingRules {
         return new Step.Wait("waiting for node " + founder + " to found the cluster");
     }
 
-    private Founding founding(Survey survey, UUID historyId, List<Member> members) {
-        NodeReport self = survey.self();
+    private Founding founding(MemberReports reports, UUID historyId, List<Member> members) {
+        NodeReport self = reports.self();
         History history = History.first(historyId);
         Founding.Source source = Founding.Source.NOTHING;
-        int level = levelOfFirstStart(survey, members);
+        int level = levelOfFirstStart(reports, members);
         if (self.is(DiskState.Condition.FORMAT_ONE)) {
             history = self.disk().history().orElseThrow().successor(historyId);
             source = Founding.Source.OWN_DIRECTORY;
@@ -216,17 +216,17 @@ final class FoundingRules {
     }
 
     /** Returns the highest level that all support. A silent member may run the former release. */
-    private static int levelOfFirstStart(Survey survey, List<Member> members) {
+    private static int levelOfFirstStart(MemberReports reports, List<Member> members) {
         return members.stream()
                 .mapToInt(member ->
-                        survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.LOWEST_FEATURE_LEVEL))
+                        reports.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.LOWEST_FEATURE_LEVEL))
                 .min()
                 .orElseThrow();
     }
 
-    private static String otherClusters(Survey survey) {
-        return survey.otherClusters().isEmpty()
+    private static String otherClusters(MemberReports reports) {
+        return reports.otherClusters().isEmpty()
                 ? ""
-                : "; the nodes at " + survey.otherClusters() + " have another raft.clusterId";
+                : "; the nodes at " + reports.otherClusters() + " have another raft.clusterId";
     }
 }

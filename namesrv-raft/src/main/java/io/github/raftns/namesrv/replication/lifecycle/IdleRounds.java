@@ -18,7 +18,7 @@ final class IdleRounds {
 
     private final MonotonicClock clock;
 
-    private Survey last; // null before the first round has ended
+    private MemberReports last; // null before the first round has ended
     private long begunNanos;
     private boolean idle;
 
@@ -30,10 +30,10 @@ final class IdleRounds {
         begunNanos = clock.nanoTime();
     }
 
-    /** @param troubled whether this node knows of a fault that the survey does not show */
-    void ended(Survey survey, boolean troubled) {
-        idle = !troubled && survey.equals(last) && isHealthy(survey);
-        last = survey;
+    /** @param troubled whether this node knows of a fault that the reports do not show */
+    void ended(MemberReports reports, boolean troubled) {
+        idle = !troubled && reports.equals(last) && isHealthy(reports);
+        last = reports;
     }
 
     boolean maySkip(NodeReport own) {
@@ -41,15 +41,15 @@ final class IdleRounds {
     }
 
     /** Returns whether there is a leader, and exactly the members answered, all active and with the same log. */
-    private static boolean isHealthy(Survey survey) {
-        NodeReport self = survey.self();
-        return survey.ownLeader().isPresent()
+    private static boolean isHealthy(MemberReports reports) {
+        NodeReport self = reports.self();
+        return reports.ownLeader().isPresent()
                 && !self.configuration().isChanging()
-                && survey.all().count() == self.membership().members().size()
+                && reports.all().count() == self.membership().members().size()
                 && self.membership().members().stream()
-                        .allMatch(row ->
-                                !row.leaving() && row.peer().flatMap(survey::of).isPresent())
-                && survey.all()
+                        .allMatch(row -> !row.leaving()
+                                && row.peer().flatMap(reports::of).isPresent())
+                && reports.all()
                         .allMatch(report -> report.raft().isPresent()
                                 && report.waitingFor().isEmpty()
                                 && report.lastLog().equals(self.lastLog()));

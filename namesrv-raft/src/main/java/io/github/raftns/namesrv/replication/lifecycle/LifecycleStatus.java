@@ -44,37 +44,37 @@ public record LifecycleStatus(
     }
 
     /** Returns the status of a node that takes no part in Raft, for this reason. */
-    static LifecycleStatus waiting(String why, Survey survey) {
-        return new LifecycleStatus(why, !survey.leaders().isEmpty(), true, List.of(), List.of(), Optional.empty());
+    static LifecycleStatus waiting(String why, MemberReports reports) {
+        return new LifecycleStatus(why, !reports.leaders().isEmpty(), true, List.of(), List.of(), Optional.empty());
     }
 
     /** Returns the status of a node whose runtime runs. */
     static LifecycleStatus running(
-            Survey survey, List<Member> listed, List<String> otherAlarms, Optional<String> unreachable) {
-        History own = survey.self().disk().history().orElseThrow();
+            MemberReports reports, List<Member> listed, List<String> otherAlarms, Optional<String> unreachable) {
+        History own = reports.self().disk().history().orElseThrow();
         List<String> alarms = new ArrayList<>(otherAlarms);
-        survey.leaders().stream()
+        reports.leaders().stream()
                 .filter(leader -> !leader.isIn(own))
                 .forEach(leader -> alarms.add("node " + leader.id() + " leads another history of this cluster, "
                         + leader.disk().history().orElseThrow().id()
                         + "; stop the nodes of the wrong one and move their data directories away"));
-        boolean waitsForOthers = survey.ownLeader().isEmpty()
-                || survey.others().stream()
-                        .anyMatch(other -> other.id().equals(survey.self().id()));
+        boolean waitsForOthers = reports.ownLeader().isEmpty()
+                || reports.others().stream()
+                        .anyMatch(other -> other.id().equals(reports.self().id()));
         return new LifecycleStatus(
-                whyNotActive(survey),
-                !survey.leaders().isEmpty(),
+                whyNotActive(reports),
+                !reports.leaders().isEmpty(),
                 waitsForOthers,
                 alarms,
-                warnings(survey, listed),
+                warnings(reports, listed),
                 unreachable);
     }
 
-    private static String whyNotActive(Survey survey) {
-        NodeReport self = survey.self();
+    private static String whyNotActive(MemberReports reports) {
+        NodeReport self = reports.self();
         Peer peer = self.peer().orElseThrow();
         Membership membership = self.membership();
-        Optional<Peer> rival = survey.newestMembership(self.disk().history().orElseThrow())
+        Optional<Peer> rival = reports.newestMembership(self.disk().history().orElseThrow())
                 .member(self.id())
                 .flatMap(ClusterMember::peer)
                 .filter(admitted -> !admitted.equals(peer));
@@ -82,7 +82,7 @@ public record LifecycleStatus(
                 && !self.configuration().contains(peer)) {
             return "this node is being removed";
         }
-        Optional<NodeReport> rivalProcess = rival.flatMap(survey::of);
+        Optional<NodeReport> rivalProcess = rival.flatMap(reports::of);
         if (rivalProcess.isPresent()) {
             return "another process runs as node " + self.id() + " at "
                     + rivalProcess.get().node().raft() + "; stop one of the two";
@@ -90,7 +90,7 @@ public record LifecycleStatus(
         if (rival.isPresent()
                 || !membership.admits(peer)
                 || !self.configuration().contains(peer)) {
-            return survey.ownLeader()
+            return reports.ownLeader()
                     .map(leader -> "waiting for leader " + leader.id() + " to admit this data directory")
                     .orElse("this data directory has not been admitted yet, and there is no leader. Start the missing"
                             + " members, or run \"ns recover\" if their data is gone for good");
@@ -99,7 +99,7 @@ public record LifecycleStatus(
             return "waiting for a majority of the voters to join the new cluster";
         }
         if (membership.isBelowLowestLevel()) {
-            return waitingForLowestLevel(survey);
+            return waitingForLowestLevel(reports);
         }
         return membership.member(self.id()).orElseThrow().addresses().equals(self.node())
                 ? ""
@@ -107,11 +107,11 @@ public record LifecycleStatus(
     }
 
     /** A leader of this release raises the level at once. One of the former release waits for the operator. */
-    private static String waitingForLowestLevel(Survey survey) {
-        NodeReport self = survey.self();
+    private static String waitingForLowestLevel(MemberReports reports) {
+        NodeReport self = reports.self();
         String levels = "feature level " + self.membership().featureLevel() + ", and release " + self.version()
                 + " serves only from level " + Membership.LOWEST_FEATURE_LEVEL;
-        return survey.ownLeader()
+        return reports.ownLeader()
                 .filter(leader -> !leader.version().equals(self.version())
                         && leader.membership().isBelowLowestLevel())
                 .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize -n "
@@ -119,8 +119,8 @@ public record LifecycleStatus(
                 .orElse("this node's data has " + levels + "; waiting for a leader to raise it");
     }
 
-    private static List<String> warnings(Survey survey, List<Member> listed) {
-        Membership membership = survey.self().membership();
+    private static List<String> warnings(MemberReports reports, List<Member> listed) {
+        Membership membership = reports.self().membership();
         if (!membership.established()) {
             return List.of();
         }
@@ -134,13 +134,13 @@ public record LifecycleStatus(
                             + members.stream().map(Member::toString).collect(Collectors.joining(",")));
         }
         List<NodeId> absent = membership.members().stream()
-                .filter(row -> row.admission().isEmpty() && survey.of(row.id()).isEmpty())
+                .filter(row -> row.admission().isEmpty() && reports.of(row.id()).isEmpty())
                 .map(ClusterMember::id)
                 .toList();
         if (!absent.isEmpty()) {
             warnings.add("the members " + absent + " have not joined and do not count; start or remove them");
         }
-        int supported = survey.levelSupportedBy(membership);
+        int supported = reports.levelSupportedBy(membership);
         if (supported > Math.max(membership.featureLevel(), Membership.LOWEST_FEATURE_LEVEL)) {
             warnings.add("all members support feature level " + supported + "; run \"ns upgrade finalize\" to use it");
         }

@@ -50,15 +50,15 @@ final class LostFiles {
     }
 
     /** Adjusts the step that was chosen for a damaged directory. The caller keeps the runtime running during a wait. */
-    Step adjust(Step step, Survey survey) {
-        if (survey.leaders().isEmpty()) {
+    Step adjust(Step step, MemberReports reports) {
+        if (reports.leaders().isEmpty()) {
             noLeaderNanos = clock.nanoTime();
         }
         if (step instanceof Step.Join && clock.nanoTime() - noLeaderNanos < HEALING_DELAY.toNanos()) {
             return waiting("It waits for a leader to heal from");
         }
         if (step instanceof Step.Wait wait) {
-            return waiting(survey.leaders().isEmpty() ? RECOVER : "It cannot heal yet: " + wait.why());
+            return waiting(reports.leaders().isEmpty() ? RECOVER : "It cannot heal yet: " + wait.why());
         }
         return step;
     }

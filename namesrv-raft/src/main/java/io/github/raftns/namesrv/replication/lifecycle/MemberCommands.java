@@ -30,19 +30,19 @@ import java.util.stream.Collectors;
 final class MemberCommands {
     private final RaftRuntime runtime;
     private final AdminRequest command;
-    private final Survey survey;
+    private final MemberReports reports;
     private final Membership membership;
     private final RaftConfiguration configuration;
     private final Set<Peer> running;
 
-    /** @param survey the leader's survey, begun after the command arrived */
-    MemberCommands(RaftRuntime runtime, Survey survey, AdminRequest command) {
+    /** @param reports those of the leader's round, begun after the command arrived */
+    MemberCommands(RaftRuntime runtime, MemberReports reports, AdminRequest command) {
         this.command = command;
         this.runtime = runtime;
-        this.survey = survey;
-        this.membership = survey.self().membership();
-        this.configuration = survey.self().configuration();
-        this.running = MembershipReconciler.runningPeers(survey);
+        this.reports = reports;
+        this.membership = reports.self().membership();
+        this.configuration = reports.self().configuration();
+        this.running = MembershipReconciler.runningPeers(reports);
     }
 
     CompletionStage<AdminReply> execute() {
@@ -53,7 +53,7 @@ final class MemberCommands {
                 case PROMOTE_MEMBER -> onMember(command.getPromoteMember().getNodeId(), this::promote);
                 case TRANSFER_LEADER -> transfer(command.getTransferLeader().getNodeId());
                 case FINALIZE_UPGRADE -> finalizeUpgrade();
-                default -> refused("release " + survey.self().version() + " does not know this command");
+                default -> refused("release " + reports.self().version() + " does not know this command");
             };
         } catch (IllegalArgumentException badIdOrAddress) {
             return refused(Printable.excerpt(badIdOrAddress.getMessage()));
@@ -143,7 +143,7 @@ final class MemberCommands {
             return refused("node " + row.id() + " is being removed");
         }
         boolean votes = row.peer().filter(configuration.voters()::contains).isPresent();
-        if (votes && MembershipReconciler.allKnowConfiguration(survey)) {
+        if (votes && MembershipReconciler.allKnowConfiguration(reports)) {
             return AdminReplies.now(AdminResult.DONE, "node " + row.id() + " is a voter");
         }
         String pending = "waiting for node " + row.id() + " to become a voter";
@@ -161,14 +161,14 @@ final class MemberCommands {
         if (!id.isEmpty()) {
             return onMember(id, this::transferTo);
         }
-        return MembershipReconciler.successor(survey)
+        return MembershipReconciler.successor(reports)
                 .map(this::startTransfer)
                 .orElseGet(() -> refused("no other voter is running, so the leadership stays with node "
-                        + survey.self().id()));
+                        + reports.self().id()));
     }
 
     private CompletionStage<AdminReply> transferTo(ClusterMember row) {
-        if (row.id().equals(survey.self().id())) {
+        if (row.id().equals(reports.self().id())) {
             return naming(row.id(), AdminResult.DONE, "node " + row.id() + " is the leader");
         }
         if (row.leaving() || row.peer().filter(configuration.voters()::contains).isEmpty()) {
@@ -193,11 +193,11 @@ final class MemberCommands {
 
     private CompletionStage<AdminReply> finalizeUpgrade() {
         int current = membership.featureLevel();
-        int supported = survey.levelSupportedBy(membership);
+        int supported = reports.levelSupportedBy(membership);
         if (supported > current) {
             return change(membership.withFeatureLevel(supported), "raising the feature level to " + supported);
         }
-        int newest = survey.all().mapToInt(NodeReport::supportedLevel).max().orElseThrow();
+        int newest = reports.all().mapToInt(NodeReport::supportedLevel).max().orElseThrow();
         if (newest <= current && supported > 0) {
             return AdminReplies.now(
                     AdminResult.DONE,
@@ -209,7 +209,7 @@ final class MemberCommands {
         }
         List<NodeId> behind = membership.members().stream()
                 .filter(row -> row.peer()
-                        .flatMap(survey::of)
+                        .flatMap(reports::of)
                         .filter(report -> report.supportedLevel() >= newest)
                         .isEmpty())
                 .map(ClusterMember::id)

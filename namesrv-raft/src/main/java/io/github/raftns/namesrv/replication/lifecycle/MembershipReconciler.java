@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves Raft's configuration towards the replicated membership, on the leader. Each round takes at most one step, chosen
- * from the present state alone, so a new leader continues where the last one stopped:
+ * Moves Raft's configuration towards the replicated membership, on the leader. Each round takes at most one step,
+ * chosen from the present state alone, so a new leader continues where the last one stopped:
  *
  * <ol>
  *   <li>raise the feature level of old data to the lowest that this release runs;
@@ -56,43 +56,43 @@ final class MembershipReconciler {
         this.progressed = progressed;
     }
 
-    void reconcile(Survey survey) {
-        NodeReport self = survey.self();
-        trackSilence(survey);
+    void reconcile(MemberReports reports) {
+        NodeReport self = reports.self();
+        trackSilence(reports);
         if (busy || !self.leads() || self.configuration().isChanging()) {
             return;
         }
         Membership membership = self.membership();
         List<ClusterMember> updated =
-                membership.members().stream().map(row -> update(row, survey)).toList();
+                membership.members().stream().map(row -> update(row, reports)).toList();
         if (membership.isBelowLowestLevel()) {
             propose(membership.withFeatureLevel(Membership.LOWEST_FEATURE_LEVEL));
         } else if (!updated.equals(membership.members())) {
             propose(membership.withMembers(updated));
-        } else if (!reconfigure(survey)) {
-            finish(survey).ifPresent(this::propose);
+        } else if (!reconfigure(reports)) {
+            finish(reports).ifPresent(this::propose);
         }
     }
 
-    private void trackSilence(Survey survey) {
-        List<Peer> silent = survey.self().membership().members().stream()
+    private void trackSilence(MemberReports reports) {
+        List<Peer> silent = reports.self().membership().members().stream()
                 .flatMap(row -> row.peer().stream())
-                .filter(peer -> survey.of(peer).isEmpty())
+                .filter(peer -> reports.of(peer).isEmpty())
                 .toList();
         silentSinceNanos.keySet().retainAll(silent);
         silent.forEach(peer -> silentSinceNanos.putIfAbsent(peer, clock.nanoTime()));
     }
 
-    private ClusterMember update(ClusterMember row, Survey survey) {
-        Optional<NodeReport> admitted = row.peer().flatMap(survey::of);
+    private ClusterMember update(ClusterMember row, MemberReports reports) {
+        Optional<NodeReport> admitted = row.peer().flatMap(reports::of);
         if (admitted.isPresent()) {
             return row.at(admitted.get().node());
         }
         // Include the leader's own report: its directory may have come back before its replacement became a voter.
-        return survey.all()
-                .filter(report -> !row.leaving() && mayReplace(report, row, survey.self()))
+        return reports.all()
+                .filter(report -> !row.leaving() && mayReplace(report, row, reports.self()))
                 .findFirst()
-                .map(report -> admit(row, report, survey.self().configuration()))
+                .map(report -> admit(row, report, reports.self().configuration()))
                 .orElse(row);
     }
 
@@ -123,15 +123,15 @@ final class MembershipReconciler {
     }
 
     /** Returns whether it has begun a change or a transfer. */
-    private boolean reconfigure(Survey survey) {
-        NodeReport self = survey.self();
-        Set<Peer> running = runningPeers(survey);
+    private boolean reconfigure(MemberReports reports) {
+        NodeReport self = reports.self();
+        Set<Peer> running = runningPeers(reports);
         RaftConfiguration target = target(self.membership(), self.configuration(), running);
         if (target.equals(self.configuration()) || !target.isQuorum(running)) {
             return false;
         }
         if (!target.voters().contains(self.peer().orElseThrow())) {
-            successor(survey).ifPresent(runtime::transferLeadership);
+            successor(reports).ifPresent(runtime::transferLeadership);
             return true;
         }
         busy = true;
@@ -168,16 +168,16 @@ final class MembershipReconciler {
         return RaftConfiguration.of(voters, learners);
     }
 
-    private static Optional<Membership> finish(Survey survey) {
-        Membership membership = survey.self().membership();
-        RaftConfiguration configuration = survey.self().configuration();
+    private static Optional<Membership> finish(MemberReports reports) {
+        Membership membership = reports.self().membership();
+        RaftConfiguration configuration = reports.self().configuration();
         if (!membership.established()
                 && configuration.voters().size() > membership.voters().size() / 2) {
             return Optional.of(membership.markedEstablished());
         }
         return membership.members().stream()
                 .filter(row ->
-                        row.leaving() && configuration.peerOf(row.id()).isEmpty() && allKnowConfiguration(survey))
+                        row.leaving() && configuration.peerOf(row.id()).isEmpty() && allKnowConfiguration(reports))
                 .findFirst()
                 .map(row -> membership.without(row.id()));
     }
@@ -195,33 +195,33 @@ final class MembershipReconciler {
     }
 
     /** Returns the peers of the leader's history whose runtime runs. */
-    static Set<Peer> runningPeers(Survey survey) {
-        History history = survey.self().disk().history().orElseThrow();
-        return survey.all()
+    static Set<Peer> runningPeers(MemberReports reports) {
+        History history = reports.self().disk().history().orElseThrow();
+        return reports.all()
                 .filter(report -> report.isIn(history) && report.raft().isPresent())
                 .flatMap(report -> report.peer().stream())
                 .collect(Collectors.toSet());
     }
 
     /** Returns the running voter with the newest log, other than the leader and the members that are leaving. */
-    static Optional<Peer> successor(Survey survey) {
-        NodeReport leader = survey.self();
+    static Optional<Peer> successor(MemberReports reports) {
+        NodeReport leader = reports.self();
         return leader.membership().voters().stream()
                 .flatMap(row -> row.peer().stream())
                 .filter(peer -> !peer.id().equals(leader.id())
                         && leader.configuration().voters().contains(peer))
-                .flatMap(peer -> survey.of(peer).stream())
+                .flatMap(peer -> reports.of(peer).stream())
                 .filter(report -> report.raft().isPresent())
                 .max(Comparator.comparing(NodeReport::lastLog))
                 .flatMap(NodeReport::peer);
     }
 
     /** Returns whether all running voters have the last configuration, without which they may refuse to vote. */
-    static boolean allKnowConfiguration(Survey survey) {
-        RaftConfiguration configuration = survey.self().configuration();
+    static boolean allKnowConfiguration(MemberReports reports) {
+        RaftConfiguration configuration = reports.self().configuration();
         return !configuration.isChanging()
                 && configuration.voters().stream()
-                        .flatMap(peer -> survey.of(peer).stream())
+                        .flatMap(peer -> reports.of(peer).stream())
                         .filter(report -> report.raft().isPresent())
                         .allMatch(report -> report.configuration().equals(configuration));
     }

@@ -66,7 +66,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private final Ports ports;
     private final RoundScheduler rounds;
     private final IdleRounds idle;
-    private final Surveyor surveyor;
+    private final ReportCollector collector;
     private final FoundingRules founding;
     private final LifecycleRules rules;
     private final ElectionCheck elections;
@@ -89,7 +89,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         this.rounds =
                 new RoundScheduler(ports.timers(), INTERVAL, SHORT_INTERVAL, woken -> guarded(() -> beginRound(woken)));
         this.idle = new IdleRounds(ports.clock());
-        this.surveyor = new Surveyor(settings, ports.calls());
+        this.collector = new ReportCollector(settings, ports.calls());
         this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
         this.rules = new LifecycleRules(founding);
         this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
@@ -125,7 +125,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
      * not.
      */
     public List<Member> knownMembers() {
-        return Stream.concat(report.stream(), surveyor.last().stream().flatMap(survey -> survey.others().stream()))
+        return Stream.concat(report.stream(), collector.last().stream().flatMap(reports -> reports.others().stream()))
                 .map(NodeReport::membership)
                 .max(Comparator.comparingLong(Membership::revision))
                 .orElse(Membership.NONE)
@@ -151,15 +151,16 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     private CompletionStage<AdminReply> enqueue(AdminRequest request, boolean mayForward) {
-        if (surveyor.whyCopy().isPresent()) { // a copy must not forward commands to the original cluster
-            return AdminReplies.now(AdminResult.REFUSED, surveyor.whyCopy().get());
+        if (collector.whyCopy().isPresent()) { // a copy must not forward commands to the original cluster
+            return AdminReplies.now(AdminResult.REFUSED, collector.whyCopy().get());
         }
         AdminCommands.Call call = new AdminCommands.Call(request, mayForward, new CompletableFuture<>());
         // Forward the command without waiting for a round here. The leader runs a round of its own, and each round
         // takes a whole timeout while some node hangs.
         if (!closed
-                && surveyor.last()
-                        .filter(survey -> commands.forwardToLeader(call, survey))
+                && collector
+                        .last()
+                        .filter(reports -> commands.forwardToLeader(call, reports))
                         .isPresent()) {
             return call.reply();
         }
@@ -175,7 +176,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     public Optional<HelloReply> hello(Hello hello) {
         return report.map(own -> {
             links.onHello(hello.sender().id());
-            if (surveyor.onHello(own, hello.sender())) {
+            if (collector.onHello(own, hello.sender())) {
                 wake();
             }
             // A runtime that started after this report was made must not answer for the history that the report names.
@@ -225,7 +226,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         idle.begun();
         Hello hello = new Hello(own, digestIndex);
         digestIndex = own.raft().map(RaftStatus::appliedIndex).orElse(0L);
-        surveyor.ask(hello)
+        collector
+                .ask(hello)
                 .thenAccept(replies ->
                         ports.timers().after(Duration.ZERO, () -> guarded(() -> endRound(hello, replies, calls))));
     }
@@ -236,48 +238,48 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         if (storage instanceof StorageState.Lost lost) {
             keepState(lost.why());
         }
-        Survey survey = surveyor.conclude(publishReport(), replies);
-        ports.storage().rememberHeldByPeers(RollbackRules.heldByPeers(survey));
+        MemberReports reports = collector.conclude(publishReport(), replies);
+        ports.storage().rememberHeldByPeers(RollbackRules.heldByPeers(reports));
         Optional<String> diverged = running.flatMap(now -> now.digests()
                 .compare(
-                        survey.self(),
+                        reports.self(),
                         hello.digestIndex(),
                         now.runtime().digestAt(hello.digestIndex()),
                         replies.values().stream()
-                                .filter(reply -> survey.others().contains(reply.report()))
+                                .filter(reply -> reports.others().contains(reply.report()))
                                 .toList()));
         Optional<Founding> recovery = Optional.empty();
         for (AdminCommands.Call call : calls) {
             Optional<Founding> ordered = commands.execute(
                     call,
-                    survey,
+                    reports,
                     running.map(Running::runtime)
-                            .filter(runtime -> survey.self().raft().isPresent()));
+                            .filter(runtime -> reports.self().raft().isPresent()));
             recovery = recovery.or(() -> ordered);
         }
-        if (surveyor.whyCopy().isPresent()) {
-            take(new Step.Wait(surveyor.whyCopy().get()), survey);
+        if (collector.whyCopy().isPresent()) {
+            take(new Step.Wait(collector.whyCopy().get()), reports);
         } else if (lostFiles.isPresent()) {
-            takeWithLostFiles(recovery.isPresent() ? new Step.Found(recovery.get()) : rules.next(survey), survey);
+            takeWithLostFiles(recovery.isPresent() ? new Step.Found(recovery.get()) : rules.next(reports), reports);
         } else if (storage instanceof StorageState.Lost lost) {
-            take(new Step.MarkDamaged(lost.why()), survey);
+            take(new Step.MarkDamaged(lost.why()), reports);
         } else if (recovery.isPresent()) {
-            take(new Step.Found(recovery.get()), survey);
+            take(new Step.Found(recovery.get()), reports);
         } else if (diverged.isPresent()) {
-            take(new Step.MarkDamaged(diverged.get()), survey);
+            take(new Step.MarkDamaged(diverged.get()), reports);
         } else if (storage instanceof StorageState.NeedsRestart restart) {
             LOG.info("event=restarting node={} reason=\"{}\"", settings.self().id(), quotable(restart.why()));
             stopRuntime();
         } else {
-            Step next = rules.next(survey);
+            Step next = rules.next(reports);
             boolean writes = next instanceof Step.Join || next instanceof Step.RenewIncarnation;
-            take(writes && storage instanceof StorageState.Unwritable ? new Step.Run() : next, survey);
+            take(writes && storage instanceof StorageState.Unwritable ? new Step.Run() : next, reports);
         }
         NodeReport now = publishReport();
-        if (Surveyor.differ(hello.sender(), now)) {
+        if (ReportCollector.differ(hello.sender(), now)) {
             wake();
         }
-        idle.ended(survey, !status.alarms().isEmpty() || links.isHelloOverdue());
+        idle.ended(reports, !status.alarms().isEmpty() || links.isHelloOverdue());
         rounds.ended();
     }
 
@@ -291,23 +293,23 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         lostFiles.ifPresent(LostFiles::saveIfDue);
     }
 
-    private void takeWithLostFiles(Step forDamaged, Survey survey) throws CannotRun {
-        Step step = lostFiles.orElseThrow().adjust(forDamaged, survey);
+    private void takeWithLostFiles(Step forDamaged, MemberReports reports) throws CannotRun {
+        Step step = lostFiles.orElseThrow().adjust(forDamaged, reports);
         if (step instanceof Step.Wait wait) {
-            answerLookupsOnly(wait.why(), survey);
+            answerLookupsOnly(wait.why(), reports);
         } else {
-            take(step, survey);
+            take(step, reports);
         }
     }
 
-    private void answerLookupsOnly(String why, Survey survey) {
-        publish(LifecycleStatus.waiting(why, survey));
+    private void answerLookupsOnly(String why, MemberReports reports) {
+        publish(LifecycleStatus.waiting(why, reports));
         running.orElseThrow().runtime().update(status);
     }
 
-    private void take(Step step, Survey survey) throws CannotRun {
+    private void take(Step step, MemberReports reports) throws CannotRun {
         if (step instanceof Step.Run) {
-            run(survey);
+            run(reports);
             return;
         }
         if (step instanceof Step.MarkDamaged mark) {
@@ -316,7 +318,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         stopRuntime();
         if (step instanceof Step.Wait wait) {
-            publish(LifecycleStatus.waiting(wait.why(), survey));
+            publish(LifecycleStatus.waiting(wait.why(), reports));
         } else if (step instanceof Step.StorePromise store) {
             ports.storage().promise(store.promise());
         } else if (step instanceof Step.Found found) {
@@ -333,7 +335,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             LOG.info("event=promoting node={}", settings.self().id());
             ports.storage().renewIncarnation();
         } else if (step instanceof Step.Refuse refuse) {
-            if (survey.self().is(DiskState.Condition.INTACT)) {
+            if (reports.self().is(DiskState.Condition.INTACT)) {
                 ports.storage().forgetLeaderContact();
             }
             throw refuse.wasRemoved() ? new CannotRun.Removed(refuse.why()) : new CannotRun(refuse.why());
@@ -364,7 +366,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         ports.storage().found(next);
     }
 
-    private void run(Survey survey) throws CannotRun {
+    private void run(MemberReports reports) throws CannotRun {
         if (running.isEmpty()) {
             status = LifecycleStatus.busy("loading the state");
             RaftRuntime runtime = ports.host().start(ports.storage().state());
@@ -375,27 +377,27 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         Running now = running.orElseThrow();
         if (storage() instanceof StorageState.Unwritable unwritable) {
-            answerLookupsOnly(unwritable.why(), survey);
+            answerLookupsOnly(unwritable.why(), reports);
             return;
         }
-        History history = survey.self().disk().history().orElseThrow();
+        History history = reports.self().disk().history().orElseThrow();
         Map<Peer, Member> peers = new LinkedHashMap<>();
-        survey.others().stream()
-                .filter(other -> other.isIn(history) && !RollbackRules.isRolledBack(other, survey.self()))
+        reports.others().stream()
+                .filter(other -> other.isIn(history) && !RollbackRules.isRolledBack(other, reports.self()))
                 .forEach(other -> other.peer().ifPresent(peer -> peers.put(peer, other.node())));
         now.runtime().announce(peers);
-        if (survey.self().raft().isPresent()) { // only a round that began with the runtime running may let it serve
-            now.reconciler().reconcile(survey);
-            links.update(survey);
-            links.successor(survey).ifPresent(now.runtime()::transferLeadership);
-            if (elections.mustStand(survey)) {
+        if (reports.self().raft().isPresent()) { // only a round that began with the runtime running may let it serve
+            now.reconciler().reconcile(reports);
+            links.update(reports);
+            links.successor(reports).ifPresent(now.runtime()::transferLeadership);
+            if (elections.mustStand(reports)) {
                 LOG.info(
                         "event=election-without-pre-vote node={}",
                         settings.self().id());
                 now.runtime().standForElection();
             }
             publish(LifecycleStatus.running(
-                    survey, settings.listed(), now.digests().alarms(), links.warning(survey.self())));
+                    reports, settings.listed(), now.digests().alarms(), links.warning(reports.self())));
             now.runtime().update(status);
         }
     }

@@ -55,12 +55,12 @@ final class PeerLinks {
     }
 
     /** Notes a round of a node whose runtime runs. */
-    void update(Survey survey) {
-        NodeReport self = survey.self();
-        extend(notCalling, otherRunningPeers(survey).stream().map(Peer::id).toList());
+    void update(MemberReports reports) {
+        NodeReport self = reports.self();
+        extend(notCalling, otherRunningPeers(reports).stream().map(Peer::id).toList());
         List<ClusterMember> silent = self.membership().members().stream()
                 .filter(row ->
-                        row.admission().isPresent() && survey.of(row.id()).isEmpty())
+                        row.admission().isPresent() && reports.of(row.id()).isEmpty())
                 .toList();
         extend(notAnswering, silent.stream().map(ClusterMember::id).toList());
         loggedNanos.values().removeIf(logged -> clock.nanoTime() - logged >= LOG_INTERVAL.toNanos());
@@ -91,16 +91,16 @@ final class PeerLinks {
     }
 
     /** Returns who should lead instead, if no quorum can call this leader and the others are a quorum without it. */
-    Optional<Peer> successor(Survey survey) {
-        NodeReport self = survey.self();
+    Optional<Peer> successor(MemberReports reports) {
+        NodeReport self = reports.self();
         List<NodeId> unable = unableToCall(brokenAfter);
-        List<Peer> able = MembershipReconciler.runningPeers(survey).stream()
+        List<Peer> able = MembershipReconciler.runningPeers(reports).stream()
                 .filter(peer -> !unable.contains(peer.id()))
                 .toList();
         return self.leads()
                         && !self.configuration().isQuorum(able)
-                        && self.configuration().isQuorum(otherRunningPeers(survey))
-                ? MembershipReconciler.successor(survey)
+                        && self.configuration().isQuorum(otherRunningPeers(reports))
+                ? MembershipReconciler.successor(reports)
                 : Optional.empty();
     }
 
@@ -112,9 +112,9 @@ final class PeerLinks {
                 .toList();
     }
 
-    private static List<Peer> otherRunningPeers(Survey survey) {
-        return MembershipReconciler.runningPeers(survey).stream()
-                .filter(peer -> !peer.id().equals(survey.self().id()))
+    private static List<Peer> otherRunningPeers(MemberReports reports) {
+        return MembershipReconciler.runningPeers(reports).stream()
+                .filter(peer -> !peer.id().equals(reports.self().id()))
                 .toList();
     }
 

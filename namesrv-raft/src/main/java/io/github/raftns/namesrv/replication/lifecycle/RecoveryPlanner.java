@@ -37,16 +37,16 @@ final class RecoveryPlanner {
     /** The operator has confirmed the plan, and {@code source} must found the successor of {@code history}. */
     record Confirmed(NodeReport source, History history, RecoveryPlan plan) implements Result {}
 
-    private final Survey survey;
+    private final MemberReports reports;
     private final List<Member> listed;
 
-    RecoveryPlanner(Survey survey, List<Member> listed) {
-        this.survey = survey;
+    RecoveryPlanner(MemberReports reports, List<Member> listed) {
+        this.reports = reports;
         this.listed = listed;
     }
 
     Result plan(RecoverCluster request) {
-        List<History> histories = survey.currentHistories();
+        List<History> histories = reports.currentHistories();
         for (History history : histories) {
             if (history.replaced().stream().anyMatch(id -> id.toString().equals(request.getConfirm()))) {
                 return progress(history);
@@ -55,7 +55,7 @@ final class RecoveryPlanner {
         if (request.getWaitOnly()) {
             return answer(AdminResult.PENDING, "waiting for the recovered cluster to start");
         }
-        Optional<History> history = survey.self()
+        Optional<History> history = reports.self()
                 .disk()
                 .history()
                 .filter(histories::contains)
@@ -72,7 +72,7 @@ final class RecoveryPlanner {
     }
 
     private Result progress(History successor) {
-        return survey.leaderOf(successor)
+        return reports.leaderOf(successor)
                 .map(leader -> answer(
                         AdminResult.DONE,
                         "the cluster continues as history " + successor.id() + " under node " + leader.id()
@@ -83,7 +83,7 @@ final class RecoveryPlanner {
     }
 
     private Result plan(RecoverCluster request, History history) {
-        Optional<NodeReport> leader = survey.leaderOf(history);
+        Optional<NodeReport> leader = reports.leaderOf(history);
         if (leader.isPresent()) {
             return answer(
                     AdminResult.REFUSED,
@@ -97,7 +97,7 @@ final class RecoveryPlanner {
                     "a majority of the voters answers with its data, so the cluster can elect a leader without a"
                             + " recovery; check that the nodes can reach each other");
         }
-        NodeReport source = survey.all()
+        NodeReport source = reports.all()
                 .filter(report -> report.isIn(history))
                 .min(Comparator.comparing(NodeReport::lastLog, Comparator.reverseOrder())
                         .thenComparing(report -> report.is(DiskState.Condition.DAMAGED))
@@ -110,7 +110,7 @@ final class RecoveryPlanner {
         if (!request.getConfirm().equals(plan.getHistoryId())) {
             return answer(AdminResult.REFUSED, "--confirm must name the history of the plan, " + history.id(), plan);
         }
-        List<String> members = survey.newestMembership(history).orElseExpect(listed).stream()
+        List<String> members = reports.newestMembership(history).orElseExpect(listed).stream()
                 .map(row -> row.id().value())
                 .toList();
         Optional<String> unknown = request.getLostList().stream()
@@ -136,20 +136,20 @@ final class RecoveryPlanner {
 
     /** Returns whether a quorum is intact. If no configuration is known, a majority of undamaged voters suffices. */
     private boolean canElect(History history) {
-        RaftConfiguration configuration = survey.newestConfiguration(history);
+        RaftConfiguration configuration = reports.newestConfiguration(history);
         if (!configuration.equals(RaftConfiguration.NONE)) {
-            return configuration.isQuorum(survey.intactPeers(history));
+            return configuration.isQuorum(reports.intactPeers(history));
         }
         List<NodeId> voters = voters(history);
         long undamaged = voters.stream()
-                .flatMap(id -> survey.of(id).stream())
+                .flatMap(id -> reports.of(id).stream())
                 .filter(report -> report.isIn(history) && report.holdsData() && !report.is(DiskState.Condition.DAMAGED))
                 .count();
         return undamaged > voters.size() / 2;
     }
 
     private List<NodeId> voters(History history) {
-        return survey.newestMembership(history).orElseExpect(listed).stream()
+        return reports.newestMembership(history).orElseExpect(listed).stream()
                 .filter(row -> row.role() == MemberRole.VOTER)
                 .map(ClusterMember::id)
                 .toList();
@@ -158,7 +158,7 @@ final class RecoveryPlanner {
     private RecoveryPlan describe(History history, NodeReport source) {
         LogPosition last = source.lastLog();
         boolean allHoldData = voters(history).stream()
-                .allMatch(id -> survey.of(id).filter(NodeReport::holdsData).isPresent());
+                .allMatch(id -> reports.of(id).filter(NodeReport::holdsData).isPresent());
         RecoveryPlan.Builder plan = RecoveryPlan.newBuilder()
                 .setHistoryId(history.id().toString())
                 .setSourceId(source.id().value())
@@ -173,15 +173,15 @@ final class RecoveryPlanner {
             plan.addMayBeLost("the unreadable part of node " + source.id() + "'s directory: "
                     + source.disk().damage());
         }
-        voters(history).stream().filter(id -> survey.of(id).isEmpty()).forEach(id -> plan.addSilentVoters(id.value()));
+        voters(history).stream().filter(id -> reports.of(id).isEmpty()).forEach(id -> plan.addSilentVoters(id.value()));
         return plan.addMayBeLost("write sessions: a native client's writes in flight end with an unknown outcome")
                 .build();
     }
 
     /** Returns the history that this node founds as the source of a confirmed plan. Lost members may join it again. */
     Founding founding(History ending, UUID historyId) {
-        NodeReport self = survey.self();
-        Membership membership = survey.newestMembership(ending);
+        NodeReport self = reports.self();
+        Membership membership = reports.newestMembership(ending);
         Stream<ClusterMember> others = membership.orElseExpect(listed).stream()
                 .filter(row -> !row.leaving() && !row.id().equals(self.id()))
                 .map(row -> ClusterMember.expected(row.addresses(), row.role()));

@@ -23,24 +23,24 @@ final class RollbackRules {
     private RollbackRules() {}
 
     /** Returns the last entry that each other member is known to hold, from its own report or from another's. */
-    static Map<Peer, LogPosition> heldByPeers(Survey survey) {
-        Map<Peer, LogPosition> held = new HashMap<>(survey.self().heldByPeers());
+    static Map<Peer, LogPosition> heldByPeers(MemberReports reports) {
+        Map<Peer, LogPosition> held = new HashMap<>(reports.self().heldByPeers());
         BiConsumer<Peer, LogPosition> learn =
                 (peer, entry) -> held.merge(peer, entry, (known, told) -> lacks(told, known) ? known : told);
-        trustedMembers(survey).forEach(other -> {
+        trustedMembers(reports).forEach(other -> {
             other.heldByPeers().forEach(learn);
             other.raft().ifPresent(raft -> learn.accept(other.peer().orElseThrow(), raft.held()));
         });
         held.keySet()
-                .removeIf(peer -> peer.id().equals(survey.self().id())
-                        || !survey.self().membership().admits(peer));
+                .removeIf(peer -> peer.id().equals(reports.self().id())
+                        || !reports.self().membership().admits(peer));
         return held;
     }
 
     /** Returns why this node's directory is known to be rolled back. */
-    static Optional<String> whyRolledBack(Survey survey) {
-        NodeReport self = survey.self();
-        return trustedMembers(survey)
+    static Optional<String> whyRolledBack(MemberReports reports) {
+        NodeReport self = reports.self();
+        return trustedMembers(reports)
                 .filter(member -> isRolledBack(self, member))
                 .findFirst()
                 .map(member -> "it was rolled back, as by a restored volume: node " + member.id()
@@ -51,9 +51,9 @@ final class RollbackRules {
     }
 
     /** Returns why another directory is known to have taken the place of this node's. */
-    static Optional<String> whyReplaced(Survey survey) {
-        NodeReport self = survey.self();
-        return trustedMembers(survey)
+    static Optional<String> whyReplaced(MemberReports reports) {
+        NodeReport self = reports.self();
+        return trustedMembers(reports)
                 .filter(member -> isReplaced(self, member))
                 .findFirst()
                 .map(member ->
@@ -85,9 +85,9 @@ final class RollbackRules {
                         .isPresent();
     }
 
-    private static Stream<NodeReport> trustedMembers(Survey survey) {
-        NodeReport self = survey.self();
+    private static Stream<NodeReport> trustedMembers(MemberReports reports) {
+        NodeReport self = reports.self();
         return self.disk().history().stream()
-                .flatMap(own -> survey.others().stream().filter(other -> other.isIn(own) && self.hasRecorded(other)));
+                .flatMap(own -> reports.others().stream().filter(other -> other.isIn(own) && self.hasRecorded(other)));
     }
 }

@@ -2,8 +2,8 @@
  * Decides when a node founds a cluster, joins one, heals, or must wait, and keeps Raft's configuration in line with the
  * replicated membership. See docs/design/lifecycle.md. It knows neither JRaft nor files, so the simulation runs it too.
  *
- * <p>{@link NodeLifecycle} works in rounds. In each, the {@link Surveyor} exchanges a {@link NodeReport} with every
- * known node, which gives a {@link Survey}. From that alone:
+ * <p>{@link NodeLifecycle} works in rounds. In each, the {@link ReportCollector} exchanges a {@link NodeReport} with
+ * every known node, which gives a {@link MemberReports}. From that alone:
  *
  * <ul>
  *   <li>{@link LifecycleRules} and {@link FoundingRules} choose this node's next {@link Step};

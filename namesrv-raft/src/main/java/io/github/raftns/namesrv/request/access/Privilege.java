@@ -71,7 +71,7 @@ public enum Privilege {
                     RequestCode.READ_CONFIG,
                     RequestCode.DIGEST_AT,
                     RequestCode.BROKER_TABLE,
-                    RequestCode.MARK_STATE,
+                    RequestCode.COMPARE_STATE,
                     RequestCode.RECOUNT,
                     RequestCode.RECOUNT_BUCKET,
                     RequestCode.OPEN_SESSION,

@@ -15,7 +15,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,7 +75,7 @@ final class BrokerList {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, BrokerTable table, Map<BrokerIdentity, String> versions) {
+    void write(JsonGenerator json, RegisteredBrokers table, Map<BrokerIdentity, String> versions) {
         List<Row> all = rows(table);
         List<Row> matches = all.stream().filter(this::matches).toList();
         json.writeNumberProperty("index", table.getIndex());
@@ -113,7 +113,7 @@ final class BrokerList {
     /** Says that a broker, or a name without one, is in a state other than live. */
     record Trouble(BrokerState state, String name, String address, long sinceMillis, String reason) {}
 
-    static List<Trouble> troubles(BrokerTable table) {
+    static List<Trouble> troubles(RegisteredBrokers table) {
         return rows(table).stream()
                 .flatMap(row -> row.states().stream()
                         .filter(state -> state != BrokerState.LIVE)
@@ -150,13 +150,13 @@ final class BrokerList {
     }
 
     /** Returns the lost brokers outside failover groups. A dead replica in such a group keeps a row until cleaned. */
-    static List<Departure> withoutRows(BrokerTable table, List<Departure> lost) {
+    static List<Departure> withoutRows(RegisteredBrokers table, List<Departure> lost) {
         return lost.stream()
                 .filter(left -> !BrokerTables.isUnderFailover(table, left.name().value()))
                 .toList();
     }
 
-    void writeLost(JsonGenerator json, BrokerTable table, List<Departure> lost) {
+    void writeLost(JsonGenerator json, RegisteredBrokers table, List<Departure> lost) {
         List<Departure> all = withoutRows(table, lost);
         List<Departure> matches = all.stream()
                 .filter(left -> isSought(
@@ -175,7 +175,7 @@ final class BrokerList {
         json.writeEndObject();
     }
 
-    private static List<Row> rows(BrokerTable table) {
+    private static List<Row> rows(RegisteredBrokers table) {
         Map<String, WriteMask> masks =
                 table.getMasksList().stream().collect(Collectors.toMap(WriteMask::getBrokerName, Function.identity()));
         Set<String> withMaster = table.getBrokersList().stream()

@@ -29,11 +29,11 @@ import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +183,7 @@ public final class Console {
     }
 
     private interface TableWriter {
-        void write(JsonGenerator json, BrokerTable table);
+        void write(JsonGenerator json, RegisteredBrokers table);
     }
 
     private CompletionStage<Response> fromBrokerTable(Request request, TableWriter list) {
@@ -192,7 +192,7 @@ public final class Console {
                 .thenApplyAsync(
                         answer -> Response.json(json -> {
                             answer.writeSource(json);
-                            BrokerTable all = answer.parse(BrokerTable.parser());
+                            RegisteredBrokers all = answer.parse(RegisteredBrokers.parser());
                             list.write(json, only.isBlank() ? all : BrokerTables.ofCluster(all, only::equals));
                         }),
                         request.executor());
@@ -263,16 +263,16 @@ public final class Console {
         Serving runtime = runtime();
         int limit = limit(request);
         boolean withStates = request.flag("states");
-        CompletionStage<BrokerTable> leaders =
+        CompletionStage<RegisteredBrokers> leaders =
                 !withStates && runtime.view().get().failoverGroups().findAny().isEmpty()
-                        ? CompletableFuture.completedStage(BrokerTable.getDefaultInstance())
+                        ? CompletableFuture.completedStage(RegisteredBrokers.getDefaultInstance())
                         : brokerTable()
-                                .thenApplyAsync(answer -> answer.parse(BrokerTable.parser()), request.executor())
+                                .thenApplyAsync(answer -> answer.parse(RegisteredBrokers.parser()), request.executor())
                                 .exceptionally(fault -> {
                                     LOG.warn(
                                             "the console's list of problems lacks what the leader knows: {}",
                                             Futures.cause(fault).toString());
-                                    return BrokerTable.getDefaultInstance();
+                                    return RegisteredBrokers.getDefaultInstance();
                                 });
         return leaders.thenCombineAsync(
                 ClusterClients.brokerLists(runtime.members(), request.executor()),

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.server.console;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ final class GroupList {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, BrokerTable table) {
+    void write(JsonGenerator json, RegisteredBrokers table) {
         List<Row> matches = GroupHealth.of(table.getGroupsList(), table).stream()
                 .filter(health -> matches(health.group()))
                 .map(health -> new Row(health.group(), health.finding()))

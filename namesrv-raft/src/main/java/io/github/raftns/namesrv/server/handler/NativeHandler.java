@@ -13,7 +13,7 @@ import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
@@ -27,9 +27,9 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.CompareReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.FailoverRequest;
-import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.RecountRequest;
 import io.github.raftns.rpc.wire.SessionClose;
 import io.github.raftns.rpc.wire.SessionOpened;
@@ -186,7 +186,7 @@ final class NativeHandler {
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER -> failover(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
-            case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
+            case RequestCode.COMPARE_STATE -> submit(context, permit, new CompareState(), NativeHandler::compareReply);
             case RequestCode.OPEN_SESSION -> openSession(context, permit);
             case RequestCode.CLOSE_SESSION -> {
                 SessionId session = NativeFields.read(
@@ -267,8 +267,8 @@ final class NativeHandler {
                 });
     }
 
-    private static Response markReply(Outcome outcome) {
-        return ok(MarkReply.newBuilder().setIndex(index(outcome)).build());
+    private static Response compareReply(Outcome outcome) {
+        return ok(CompareReply.newBuilder().setIndex(index(outcome)).build());
     }
 
     private Response sessionReply(Outcome outcome) {

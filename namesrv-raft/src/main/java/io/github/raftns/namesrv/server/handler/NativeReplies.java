@@ -31,7 +31,6 @@ import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -39,6 +38,7 @@ import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.RowDigest;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
 import io.github.raftns.rpc.wire.WriteMask;
@@ -175,11 +175,11 @@ final class NativeReplies {
         return reply.build();
     }
 
-    BrokerTable brokers(RouteView view) {
+    RegisteredBrokers brokers(RouteView view) {
         FenceReasons reasons = new FenceReasons(view, events);
         OuterAddresses outer = view.configuration().addresses(AddressView.OUTER);
-        BrokerTable.Builder table =
-                BrokerTable.newBuilder().setIndex(view.at().index().value());
+        RegisteredBrokers.Builder table =
+                RegisteredBrokers.newBuilder().setIndex(view.at().index().value());
         for (GroupView group : view.groups()) {
             for (ReplicaRecord replica : group.replicas().values()) {
                 BrokerRow.Builder row = broker(group, replica, reasons, outer);

@@ -48,7 +48,7 @@ final class AppliedChanges {
     /** A change that replaces topics counts as one row for each of them. */
     private static int rows(RouteChange change) {
         return change instanceof RouteChange.TopicsReplaced topics
-                ? Math.max(1, topics.chunk().size())
+                ? Math.max(1, topics.packed().size())
                 : 1;
     }
 

@@ -9,13 +9,13 @@ import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.EvictSession;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
@@ -115,7 +115,7 @@ public final class CommandCodec {
                         .setFailoverGroup(command.kind() == PurgeRows.Kind.FAILOVER_GROUP)
                         .setRevision(command.revision()));
             case ChangeMembership command -> envelope.setChangeMembership(MembershipCodec.toWire(command.next()));
-            case MarkState _ -> envelope.setMarkState(CommandWire.MarkState.getDefaultInstance());
+            case CompareState _ -> envelope.setCompareState(CommandWire.CompareState.getDefaultInstance());
             case PutKv command ->
                 envelope.setPutKv(CommandWire.PutKv.newBuilder()
                         .setNamespace(StrictWire.text(command.item().namespace().value()))
@@ -287,7 +287,7 @@ public final class CommandCodec {
             case UNFENCE_BROKER -> fromWire(envelope.getUnfenceBroker());
             case DELETE_TOPIC -> fromWire(envelope.getDeleteTopic());
             case CHANGE_PERMISSION -> fromWire(envelope.getChangePermission());
-            case MARK_STATE -> fromWire(envelope.getMarkState());
+            case COMPARE_STATE -> fromWire(envelope.getCompareState());
             case PUT_KV -> fromWire(envelope.getPutKv());
             case DELETE_KV -> fromWire(envelope.getDeleteKv());
             case REPLACE_KV -> fromWire(envelope.getReplaceKv());
@@ -419,9 +419,9 @@ public final class CommandCodec {
                 StrictWire.flag(wire.hasDrain(), wire.getDrain(), "ChangePermission.drain"));
     }
 
-    private static MarkState fromWire(CommandWire.MarkState wire) {
+    private static CompareState fromWire(CommandWire.CompareState wire) {
         StrictWire.known(wire);
-        return new MarkState();
+        return new CompareState();
     }
 
     private static PutKv fromWire(CommandWire.PutKv wire) {

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.state.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.raftns.namesrv.wire.ValueWire;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
@@ -28,8 +28,8 @@ final class RegistrationCodec {
         if (registration.zone() != null) {
             wire.setZone(StrictWire.text(registration.zone()));
         }
-        for (TopicChunk chunk : registration.table().topics().chunks()) {
-            wire.addTopicChunks(UnsafeByteOperations.unsafeWrap(chunk.toByteArray()));
+        for (PackedBucket packed : registration.table().topics().packedBuckets()) {
+            wire.addPackedBuckets(UnsafeByteOperations.unsafeWrap(packed.toByteArray()));
         }
         if (registration.table().filterServers().said()) {
             wire.setFilterServers(ValueCodec.toWire(registration.table().filterServers()));
@@ -56,15 +56,15 @@ final class RegistrationCodec {
     }
 
     private static TopicSet topics(ValueWire.Registration wire) {
-        if (wire.getTopicChunksCount() == 0) {
+        if (wire.getPackedBucketsCount() == 0) {
             return TopicSet.of(formatOneTopics(wire));
         }
         if (wire.getTopicsCount() > 0) {
-            throw new CommandFormatException("Registration has both topics and topic_chunks");
+            throw new CommandFormatException("Registration has both topics and packed_buckets");
         }
-        return TopicSet.ofChunks(wire.getTopicChunksList().stream()
+        return TopicSet.ofPacked(wire.getPackedBucketsList().stream()
                 .map(ByteString::toByteArray)
-                .map(TopicChunk::parse)
+                .map(PackedBucket::parse)
                 .toList());
     }
 

@@ -13,7 +13,7 @@ public sealed interface Command
                 Write,
                 SequencedWrite,
                 ReplaceKv,
-                MarkState,
+                CompareState,
                 DropTopics,
                 ChangeSettings,
                 ChangeMembership,

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * cannot be used again and has written nothing; nor has one that is never committed. Owned by the apply thread.
  */
 public final class Batch {
-    private static final long CHUNK_BYTES_MAX = 8 << 20;
+    private static final long TOPIC_BYTES_MAX = 8 << 20;
 
     private final StateMachine machine;
     private final AppliedPoint start;
@@ -30,7 +30,7 @@ public final class Batch {
     private final SortedMap<LogIndex, StateDigest> digests = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
     private AppliedPoint applied;
-    private long chunkBytes;
+    private long topicBytes;
     private Phase phase = Phase.OPEN;
 
     Batch(StateMachine machine, RowOverlay rows, AppliedPoint start) {
@@ -63,7 +63,7 @@ public final class Batch {
         List<RouteChange> own = changes.subList(earlierChanges, changes.size());
         for (RouteChange change : own) {
             if (change instanceof RouteChange.TopicsReplaced topics) {
-                chunkBytes += topics.chunk().bytes();
+                topicBytes += topics.packed().bytes();
             }
         }
         if (!content.origin().equals(Origin.NONE)) {
@@ -77,11 +77,11 @@ public final class Batch {
     }
 
     /**
-     * Returns whether the batch should be committed before another entry is applied. It keeps all topic chunks that it
+     * Returns whether the batch should be committed before another entry is applied. It keeps all packed buckets that it
      * has written in memory, and even a small entry, such as a deletion, can write one for each broker name.
      */
     public boolean isFull() {
-        return chunkBytes >= CHUNK_BYTES_MAX;
+        return topicBytes >= TOPIC_BYTES_MAX;
     }
 
     /**

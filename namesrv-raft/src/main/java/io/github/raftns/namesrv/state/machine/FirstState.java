@@ -5,8 +5,8 @@ import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicSetBuilder;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
@@ -54,8 +54,8 @@ public final class FirstState {
 
     private void writeConvertedTopics() {
         if (converted != null) {
-            for (TopicChunk chunk : convertedTopics.build().chunks()) {
-                write(RowKeys.topics(converted, chunk.bucket()), chunk.toByteArray());
+            for (PackedBucket packed : convertedTopics.build().packedBuckets()) {
+                write(RowKeys.topics(converted, packed.bucket()), packed.toByteArray());
             }
             converted = null;
         }
@@ -99,8 +99,8 @@ public final class FirstState {
      * marks the failover groups as held, replaces the membership, recomputes the digest, and stores this index and term
      * as the applied point.
      *
-     * <p>The feature level is at least {@link Membership#LOWEST_FEATURE_LEVEL}, and that of the rows. A recovery may have replayed an entry that raises it, of
-     * which the recovery plan knew nothing.
+     * <p>The feature level is at least {@link Membership#LOWEST_FEATURE_LEVEL}, and that of the rows. A recovery may
+     * have replayed an entry that raises it, of which the recovery plan knew nothing.
      */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
         writeConvertedTopics();

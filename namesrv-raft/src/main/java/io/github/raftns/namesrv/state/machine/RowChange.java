@@ -19,7 +19,7 @@ final class RowChange {
                 new Row(RowKeys.replica(change.replica().key()), RowValues.of(change.replica()));
             case RouteChange.ReplicaRemoved change -> new Row(RowKeys.replica(change.key()), null);
             case RouteChange.TopicsReplaced change ->
-                new Row(RowKeys.topics(change.broker(), change.bucket()), RowValues.of(change.chunk()));
+                new Row(RowKeys.topics(change.broker(), change.bucket()), RowValues.of(change.packed()));
             case RouteChange.TombstonePut change ->
                 new Row(
                         RowKeys.tombstone(

@@ -7,8 +7,8 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.function.Function;
 
@@ -136,7 +136,7 @@ final class RowKeys {
             BrokerName broker = new BrokerName(reader.closed());
             long bucket = reader.number();
             reader.end();
-            if (bucket < 0 || bucket >= TopicChunk.BUCKETS) {
+            if (bucket < 0 || bucket >= PackedBucket.BUCKETS) {
                 throw new IllegalArgumentException("there is no bucket " + bucket);
             }
             return new BrokerBucket(broker, (int) bucket);

@@ -26,9 +26,9 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
@@ -185,19 +185,19 @@ final class RowValues {
                 new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
     }
 
-    /** Returns null for an empty chunk, which has no row. */
-    static byte[] of(TopicChunk chunk) {
-        return chunk.isEmpty() ? null : chunk.toByteArray();
+    /** Returns null for an empty packed bucket, which has no row. */
+    static byte[] of(PackedBucket packed) {
+        return packed.isEmpty() ? null : packed.toByteArray();
     }
 
-    static TopicChunk topics(byte[] key, byte[] value) {
+    static PackedBucket topics(byte[] key, byte[] value) {
         int bucket = RowKeys.brokerBucket(key).bucket();
         try {
-            TopicChunk chunk = TopicChunk.parse(value);
-            if (chunk.bucket() != bucket) {
-                throw new IllegalArgumentException("its topics are of bucket " + chunk.bucket());
+            PackedBucket packed = PackedBucket.parse(value);
+            if (packed.bucket() != bucket) {
+                throw new IllegalArgumentException("its topics are of bucket " + packed.bucket());
             }
-            return chunk;
+            return packed;
         } catch (IllegalArgumentException unreadable) {
             throw unreadable(key, unreadable);
         }

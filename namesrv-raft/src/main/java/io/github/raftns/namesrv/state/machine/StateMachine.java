@@ -100,7 +100,7 @@ import java.util.Objects;
  * PurgeRows          another revision, or any replica             refused BASE_MOVED
  *                    of tombstones                                they are removed; so is a group that has no mask
  *                    of a failover group                          its row is removed
- * MarkState          any                                          no change
+ * CompareState          any                                          no change
  * OpenSession        4,096 sessions are open                      refused TABLE_FULL
  *                    fewer                                        new session: id = last use = index, lowest = 1
  * CloseSession       session exists                               it is removed

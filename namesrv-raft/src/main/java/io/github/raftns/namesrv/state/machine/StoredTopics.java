@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.Reads;
@@ -45,18 +45,19 @@ final class StoredTopics {
     }
 
     private static ReportedTopic find(Reads rows, BrokerName name, TopicName topic) {
-        return read(rows, name, TopicChunk.bucketOf(topic)).get(topic);
+        return read(rows, name, PackedBucket.bucketOf(topic)).get(topic);
     }
 
     TopicSet all() {
-        List<TopicChunk> chunks = new ArrayList<>();
-        rows.scan(RowKeys.rowsOf(RowKind.TOPICS, name), (key, value) -> chunks.add(RowValues.topics(key, value)));
-        return TopicSet.ofChunks(chunks);
+        List<PackedBucket> packedBuckets = new ArrayList<>();
+        rows.scan(
+                RowKeys.rowsOf(RowKind.TOPICS, name), (key, value) -> packedBuckets.add(RowValues.topics(key, value)));
+        return TopicSet.ofPacked(packedBuckets);
     }
 
     /** Adds or changes topics. A known mapping stays if the topic comes without one. */
     void put(TopicSet reported) {
-        TopicSet known = read(reported.chunks().stream().map(TopicChunk::bucket));
+        TopicSet known = read(reported.packedBuckets().stream().map(PackedBucket::bucket));
         TopicSet changed = reported.differenceFrom(known);
         write(changed, known, changed.over(known));
         put = changed.over(put);
@@ -64,7 +65,7 @@ final class StoredTopics {
 
     /** Removes these topics, and returns how many of them existed. */
     int remove(Collection<TopicName> topics) {
-        TopicSet known = read(topics.stream().map(TopicChunk::bucketOf).distinct());
+        TopicSet known = read(topics.stream().map(PackedBucket::bucketOf).distinct());
         return remove(known, known.without(topics));
     }
 
@@ -89,13 +90,13 @@ final class StoredTopics {
         return removed;
     }
 
-    /** Writes the result's chunks of the buckets in which something changed. */
+    /** Writes the result's packed buckets of the buckets in which something changed. */
     private void write(TopicSet changed, TopicSet known, TopicSet result) {
-        for (TopicChunk chunk : changed.chunks()) {
-            int bucket = chunk.bucket();
-            RouteChange change = new RouteChange.TopicsReplaced(name, bucket, result.chunk(bucket));
+        for (PackedBucket packed : changed.packedBuckets()) {
+            int bucket = packed.bucket();
+            RouteChange change = new RouteChange.TopicsReplaced(name, bucket, result.packed(bucket));
             RowChange.Row row = RowChange.row(change);
-            if (rows.replace(row.key(), RowValues.of(known.chunk(bucket)), row.value())) {
+            if (rows.replace(row.key(), RowValues.of(known.packed(bucket)), row.value())) {
                 changes.add(change);
             }
         }
@@ -104,13 +105,13 @@ final class StoredTopics {
     private TopicSet read(Stream<Integer> buckets) {
         return startedEmpty && put.isEmpty()
                 ? TopicSet.EMPTY
-                : TopicSet.ofChunks(
+                : TopicSet.ofPacked(
                         buckets.map(bucket -> read(rows, name, bucket)).toList());
     }
 
-    private static TopicChunk read(Reads rows, BrokerName name, int bucket) {
+    private static PackedBucket read(Reads rows, BrokerName name, int bucket) {
         byte[] key = RowKeys.topics(name, bucket);
         byte[] value = rows.get(key);
-        return value == null ? TopicChunk.EMPTY : RowValues.topics(key, value);
+        return value == null ? PackedBucket.EMPTY : RowValues.topics(key, value);
     }
 }

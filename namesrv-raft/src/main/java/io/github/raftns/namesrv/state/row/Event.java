@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
@@ -112,9 +112,9 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
         public static Topics removed(TopicSet topics) {
             TreeSet<String> first = new TreeSet<>();
             IntStream.Builder others = IntStream.builder();
-            for (TopicChunk chunk : topics.chunks()) {
-                for (int index = 0; index < chunk.size(); index++) {
-                    String name = chunk.nameAt(index);
+            for (PackedBucket packed : topics.packedBuckets()) {
+                for (int index = 0; index < packed.size(); index++) {
+                    String name = packed.nameAt(index);
                     if (first.size() == TOPICS_NAMED_MAX && name.compareTo(first.last()) > 0) {
                         others.add(TopicHashes.hash(name));
                     } else if (first.add(name) && first.size() > TOPICS_NAMED_MAX) {

@@ -7,8 +7,8 @@ import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
@@ -38,12 +38,12 @@ public sealed interface RouteChange {
         }
     }
 
-    /** @param chunk all topics that the broker name now has in this bucket; the row is removed if it is empty */
-    record TopicsReplaced(BrokerName broker, int bucket, TopicChunk chunk) implements RouteChange {
+    /** @param packed all topics that the broker name now has in this bucket; the row is removed if it is empty */
+    record TopicsReplaced(BrokerName broker, int bucket, PackedBucket packed) implements RouteChange {
         public TopicsReplaced {
             Objects.requireNonNull(broker, "broker");
-            if (!chunk.isEmpty() && chunk.bucket() != bucket) {
-                throw new IllegalArgumentException("the topics are of bucket " + chunk.bucket() + ", not " + bucket);
+            if (!packed.isEmpty() && packed.bucket() != bucket) {
+                throw new IllegalArgumentException("the topics are of bucket " + packed.bucket() + ", not " + bucket);
             }
         }
     }

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
@@ -28,7 +28,7 @@ final class GroupViewEdit {
     private final BrokerName name;
     private final GroupView before;
     private final TreeMap<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
-    private final Map<Integer, TopicChunk> replacedChunks = new HashMap<>();
+    private final Map<Integer, PackedBucket> replacedBuckets = new HashMap<>();
     private final TopicSet topicsBefore;
     private GroupRecord row;
     private PSortedMap<TopicName, Tombstone> tombstones = TreePMap.empty();
@@ -69,12 +69,12 @@ final class GroupViewEdit {
         replicas.remove(id);
     }
 
-    TopicChunk chunk(int bucket) {
-        return replacedChunks.getOrDefault(bucket, topicsBefore.chunk(bucket));
+    PackedBucket packed(int bucket) {
+        return replacedBuckets.getOrDefault(bucket, topicsBefore.packed(bucket));
     }
 
-    void replaceChunk(int bucket, TopicChunk chunk) {
-        replacedChunks.put(bucket, chunk);
+    void replaceBucket(int bucket, PackedBucket packed) {
+        replacedBuckets.put(bucket, packed);
     }
 
     /** Adds the first tombstone of its topic; {@link #removeTombstone} must have removed any other. */
@@ -110,12 +110,12 @@ final class GroupViewEdit {
      *     only a part of an entry's changes
      */
     GroupView freeze(FailoverGroup failover) {
-        TopicSet topics = replacedChunks.isEmpty()
+        TopicSet topics = replacedBuckets.isEmpty()
                 ? topicsBefore
-                : TopicSet.ofChunks(Stream.concat(
-                                topicsBefore.chunks().stream()
-                                        .filter(chunk -> !replacedChunks.containsKey(chunk.bucket())),
-                                replacedChunks.values().stream())
+                : TopicSet.ofPacked(Stream.concat(
+                                topicsBefore.packedBuckets().stream()
+                                        .filter(packed -> !replacedBuckets.containsKey(packed.bucket())),
+                                replacedBuckets.values().stream())
                         .toList());
         if (row == null) {
             if (!replicas.isEmpty() || !topics.isEmpty() || !tombstones.isEmpty()) {

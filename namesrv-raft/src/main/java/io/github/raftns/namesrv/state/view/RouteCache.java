@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Iterator;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class RouteCache {
     /** The caches of all buckets together may take a quarter of the heap. */
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4 / TopicChunk.BUCKETS;
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4 / PackedBucket.BUCKETS;
 
     private final Map<TopicName, RouteBodies> registered = new ConcurrentHashMap<>();
     private final Map<TopicName, RouteBodies> outer = new ConcurrentHashMap<>();

@@ -256,8 +256,8 @@ public final class RouteView {
     }
 
     /**
-     * Returns the registration without its topics if they do not {@linkplain GroupView#takesTopicsFrom count}. The state
-     * machine would take those of a slave that may act for a merely silent master, so no entry may have them.
+     * Returns the registration without its topics if they do not {@linkplain GroupView#takesTopicsFrom count}. The
+     * state machine would take those of a slave that may act for a merely silent master, so no entry may have them.
      */
     public Registration withoutIgnoredTopics(Registration registration) {
         GroupView group = groups.get(registration.broker().name());
@@ -441,7 +441,9 @@ public final class RouteView {
         sessions.values().forEach(action);
     }
 
-    /** Returns the index of the last unregistration in this broker's {@link UnregisterRecord}, or {@link LogIndex#NONE}. */
+    /**
+     * Returns the index of the last unregistration in this broker's {@link UnregisterRecord}, or {@link LogIndex#NONE}.
+     */
     public LogIndex lastUnregister(BrokerIdentity broker) {
         UnregisterRecord record = unregisters.get(UnregisterRecord.slotOf(broker));
         return record == null ? LogIndex.NONE : record.last();
@@ -460,8 +462,8 @@ public final class RouteView {
             sink.accept(new RouteChange.GroupPut(group.row()));
             group.replicas().values().forEach(registered -> sink.accept(new RouteChange.ReplicaPut(registered)));
             group.topics()
-                    .chunks()
-                    .forEach(chunk -> sink.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), chunk)));
+                    .packedBuckets()
+                    .forEach(packed -> sink.accept(new RouteChange.TopicsReplaced(name, packed.bucket(), packed)));
             group.tombstones().values().forEach(tombstone -> sink.accept(new RouteChange.TombstonePut(tombstone)));
         });
         sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));

@@ -23,10 +23,10 @@ public final class RowWeight {
     private static final long REPLICA = 192;
     private static final long JUDGED = 48;
 
-    /** The objects of a chunk of topics, and its place in the index. */
-    private static final long CHUNK = 128;
+    /** The objects of a packed bucket of topics, and its place in the index. */
+    private static final long PACKED_BUCKET = 128;
 
-    /** What a chunk and the index hold of a topic besides its record: its offset, and its hash twice. */
+    /** What a packed bucket and the index hold of a topic besides its record: its offset, and its hash twice. */
     private static final long TOPIC = 3L * Integer.BYTES;
 
     private static final char LATIN_1_MAX = 0xFF;
@@ -52,7 +52,9 @@ public final class RowWeight {
     }
 
     public static long of(BrokerName broker, TopicSet topics) {
-        return topics.chunks().size() * (ROW + CHUNK + text(broker.value())) + TOPIC * topics.size() + topics.bytes();
+        return topics.packedBuckets().size() * (ROW + PACKED_BUCKET + text(broker.value()))
+                + TOPIC * topics.size()
+                + topics.bytes();
     }
 
     static long of(FailoverGroup group) {

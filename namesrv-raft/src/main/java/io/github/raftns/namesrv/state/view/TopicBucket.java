@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,31 +16,31 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Holds the topics of one bucket for all broker names: each distinct chunk once, with the names that have it. Brokers
- * of one cluster have mostly the same topics, so a bucket has few chunks however many names there are.
+ * Holds the topics of one bucket for all broker names: each distinct packed bucket once, with the names that have it.
+ * Brokers of one cluster have mostly the same topics, so a bucket has few packed buckets however many names there are.
  *
  * <p>It is immutable, but for its filter and a cache of the routes that were asked for. A change makes a new bucket
  * with an empty cache, and leaves the routes of the other buckets cached. Any thread may read it.
  */
 final class TopicBucket {
     /** @param brokers sorted, and not empty */
-    private record SharedChunk(TopicChunk chunk, long slot, List<BrokerName> brokers) {
-        SharedChunk(TopicChunk chunk, List<BrokerName> brokers) {
-            this(chunk, ChunkFilter.slotOf(chunk), brokers);
+    private record SharedBucket(PackedBucket packed, long slot, List<BrokerName> brokers) {
+        SharedBucket(PackedBucket packed, List<BrokerName> brokers) {
+            this(packed, PackedBucketFilter.slotOf(packed), brokers);
         }
     }
 
-    private final List<SharedChunk> chunks;
-    private final ChunkFilter filter;
+    private final List<SharedBucket> packedBuckets;
+    private final PackedBucketFilter filter;
     private final int topicCount;
     private final RouteCache routes = new RouteCache();
 
     TopicBucket() {
-        this(List.of(), new ChunkFilter(List.of()), 0);
+        this(List.of(), new PackedBucketFilter(List.of()), 0);
     }
 
-    private TopicBucket(List<SharedChunk> chunks, ChunkFilter filter, int topicCount) {
-        this.chunks = chunks;
+    private TopicBucket(List<SharedBucket> packedBuckets, PackedBucketFilter filter, int topicCount) {
+        this.packedBuckets = packedBuckets;
         this.filter = filter;
         this.topicCount = topicCount;
     }
@@ -50,60 +50,61 @@ final class TopicBucket {
         return topicCount;
     }
 
-    /** Returns the instance that this bucket holds of an equal chunk, or else the given one. */
-    TopicChunk shared(TopicChunk chunk) {
-        int at = indexOf(chunk);
-        return at < 0 ? chunk : chunks.get(at).chunk();
+    /** Returns the instance that this bucket holds of an equal packed bucket, or else the given one. */
+    PackedBucket shared(PackedBucket packed) {
+        int at = indexOf(packed);
+        return at < 0 ? packed : packedBuckets.get(at).packed();
     }
 
-    /** Returns the bucket in which a broker name has this chunk. It must have none here yet. */
-    TopicBucket with(BrokerName broker, TopicChunk chunk) {
-        if (chunk.isEmpty()) {
+    /** Returns the bucket in which a broker name has this packed bucket. It must have none here yet. */
+    TopicBucket with(BrokerName broker, PackedBucket packed) {
+        if (packed.isEmpty()) {
             return this;
         }
-        List<SharedChunk> more = new ArrayList<>(chunks);
-        int at = indexOf(chunk);
+        List<SharedBucket> more = new ArrayList<>(packedBuckets);
+        int at = indexOf(packed);
         if (at < 0) {
-            more.add(new SharedChunk(chunk, List.of(broker)));
-            int count = topicCount + countMissing(chunk);
-            return new TopicBucket(more, filter.tryAdd(chunk) ? filter : filterOf(more), count);
+            more.add(new SharedBucket(packed, List.of(broker)));
+            int count = topicCount + countMissing(packed);
+            return new TopicBucket(more, filter.tryAdd(packed) ? filter : filterOf(more), count);
         }
-        List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
+        List<BrokerName> brokers = new ArrayList<>(packedBuckets.get(at).brokers());
         brokers.add(-Collections.binarySearch(brokers, broker) - 1, broker);
-        more.set(at, new SharedChunk(chunks.get(at).chunk(), brokers));
+        more.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
         return new TopicBucket(more, filter, topicCount);
     }
 
-    /** Returns the bucket without the chunk that a broker name has here. */
-    TopicBucket without(BrokerName broker, TopicChunk chunk) {
-        if (chunk.isEmpty()) {
+    /** Returns the bucket without the packed bucket that a broker name has here. */
+    TopicBucket without(BrokerName broker, PackedBucket packed) {
+        if (packed.isEmpty()) {
             return this;
         }
-        List<SharedChunk> fewer = new ArrayList<>(chunks);
-        int at = indexOf(chunk);
-        List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
+        List<SharedBucket> fewer = new ArrayList<>(packedBuckets);
+        int at = indexOf(packed);
+        List<BrokerName> brokers = new ArrayList<>(packedBuckets.get(at).brokers());
         brokers.remove(Collections.binarySearch(brokers, broker));
         if (!brokers.isEmpty()) {
-            fewer.set(at, new SharedChunk(chunks.get(at).chunk(), brokers));
+            fewer.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
             return new TopicBucket(fewer, filter, topicCount);
         }
         fewer.remove(at);
         if (fewer.isEmpty()) {
             return new TopicBucket();
         }
-        return new TopicBucket(fewer, filter, topicCount - new TopicBucket(fewer, filter, 0).countMissing(chunk));
+        return new TopicBucket(fewer, filter, topicCount - new TopicBucket(fewer, filter, 0).countMissing(packed));
     }
 
-    private static ChunkFilter filterOf(List<SharedChunk> chunks) {
-        return new ChunkFilter(chunks.stream().map(SharedChunk::chunk).toList());
+    private static PackedBucketFilter filterOf(List<SharedBucket> packedBuckets) {
+        return new PackedBucketFilter(
+                packedBuckets.stream().map(SharedBucket::packed).toList());
     }
 
     /** Returns what each broker name reports of the topic, sorted by broker name. */
     List<TopicReport> reports(TopicName topic) {
         List<TopicReport> reports = new ArrayList<>();
         ReportedTopic last = null;
-        for (SharedChunk shared : candidates(TopicChunk.hash(topic))) {
-            ReportedTopic found = shared.chunk().get(topic);
+        for (SharedBucket shared : candidates(PackedBucket.hash(topic))) {
+            ReportedTopic found = shared.packed().get(topic);
             if (found != null) {
                 ReportedTopic reported = found.equals(last) ? last : found; // a cached route then holds one instance
                 shared.brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
@@ -116,23 +117,23 @@ final class TopicBucket {
 
     /** Returns whether one of the selected broker names has the topic. */
     boolean has(TopicName topic, Predicate<BrokerName> selected) {
-        return candidates(TopicChunk.hash(topic)).stream()
-                .anyMatch(shared -> shared.chunk().get(topic) != null
+        return candidates(PackedBucket.hash(topic)).stream()
+                .anyMatch(shared -> shared.packed().get(topic) != null
                         && shared.brokers().stream().anyMatch(selected));
     }
 
     /** Returns each topic of the selected broker names once, as the first of those names reports it. */
     Collection<ReportedTopic> topics(Predicate<BrokerName> selected) {
-        SortedMap<BrokerName, TopicChunk> byFirstName = new TreeMap<>();
-        for (SharedChunk shared : chunks) {
+        SortedMap<BrokerName, PackedBucket> byFirstName = new TreeMap<>();
+        for (SharedBucket shared : packedBuckets) {
             shared.brokers().stream()
                     .filter(selected)
                     .findFirst()
-                    .ifPresent(broker -> byFirstName.put(broker, shared.chunk()));
+                    .ifPresent(broker -> byFirstName.put(broker, shared.packed()));
         }
         Map<TopicName, ReportedTopic> topics = new HashMap<>();
         byFirstName.values().stream()
-                .flatMap(TopicChunk::stream)
+                .flatMap(PackedBucket::stream)
                 .forEach(topic -> topics.putIfAbsent(topic.name(), topic));
         return topics.values();
     }
@@ -162,26 +163,26 @@ final class TopicBucket {
         }
     }
 
-    private int indexOf(TopicChunk chunk) {
-        if (chunk.isEmpty() || (filter.slotsFor(chunk.hashAt(0)) & ChunkFilter.slotOf(chunk)) == 0) {
+    private int indexOf(PackedBucket packed) {
+        if (packed.isEmpty() || (filter.slotsFor(packed.hashAt(0)) & PackedBucketFilter.slotOf(packed)) == 0) {
             return -1;
         }
-        for (int at = 0; at < chunks.size(); at++) {
-            if (chunks.get(at).chunk().equals(chunk)) {
+        for (int at = 0; at < packedBuckets.size(); at++) {
+            if (packedBuckets.get(at).packed().equals(packed)) {
                 return at;
             }
         }
         return -1;
     }
 
-    /** Returns the chunks that have a topic with this hash, and a few others. */
-    private List<SharedChunk> candidates(int hash) {
+    /** Returns the packed buckets that have a topic with this hash, and a few others. */
+    private List<SharedBucket> candidates(int hash) {
         long slots = filter.slotsFor(hash);
         if (slots == 0) {
             return List.of();
         }
-        List<SharedChunk> candidates = new ArrayList<>();
-        for (SharedChunk shared : chunks) {
+        List<SharedBucket> candidates = new ArrayList<>();
+        for (SharedBucket shared : packedBuckets) {
             if ((shared.slot() & slots) != 0) {
                 candidates.add(shared);
             }
@@ -189,21 +190,21 @@ final class TopicBucket {
         return candidates;
     }
 
-    /** Counts the topics of a chunk that no broker name has here. */
-    private int countMissing(TopicChunk chunk) {
+    /** Counts the topics of a packed bucket that no broker name has here. */
+    private int countMissing(PackedBucket packed) {
         int missing = 0;
-        for (int index = 0; index < chunk.size(); index++) {
-            missing += hasNameOf(chunk, index) ? 0 : 1;
+        for (int index = 0; index < packed.size(); index++) {
+            missing += hasNameOf(packed, index) ? 0 : 1;
         }
         return missing;
     }
 
-    /** Stops at the first chunk that has the name, where {@link #candidates} would list hundreds. */
-    private boolean hasNameOf(TopicChunk chunk, int index) {
-        long slots = filter.slotsFor(chunk.hashAt(index));
-        for (int at = 0; slots != 0 && at < chunks.size(); at++) {
-            SharedChunk shared = chunks.get(at);
-            if ((shared.slot() & slots) != 0 && shared.chunk().hasNameOf(chunk, index)) {
+    /** Stops at the first packed bucket that has the name, where {@link #candidates} would list hundreds. */
+    private boolean hasNameOf(PackedBucket packed, int index) {
+        long slots = filter.slotsFor(packed.hashAt(index));
+        for (int at = 0; slots != 0 && at < packedBuckets.size(); at++) {
+            SharedBucket shared = packedBuckets.get(at);
+            if ((shared.slot() & slots) != 0 && shared.packed().hasNameOf(packed, index)) {
                 return true;
             }
         }

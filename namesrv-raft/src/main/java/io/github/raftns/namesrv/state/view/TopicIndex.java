@@ -1,20 +1,20 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the broker names that have a topic, through one {@link TopicBucket} for each bucket of a {@link TopicSet}. It is
- * immutable, and its successor shares the buckets that did not change. Any thread may read it.
+ * Finds the broker names that have a topic, through one {@link TopicBucket} for each bucket of a {@link TopicSet}. It
+ * is immutable, and its successor shares the buckets that did not change. Any thread may read it.
  */
 final class TopicIndex {
     static final TopicIndex EMPTY = new TopicIndex(
-            Stream.generate(TopicBucket::new).limit(TopicChunk.BUCKETS).toArray(TopicBucket[]::new), 0);
+            Stream.generate(TopicBucket::new).limit(PackedBucket.BUCKETS).toArray(TopicBucket[]::new), 0);
 
     private final TopicBucket[] buckets;
     private final int size;
@@ -30,7 +30,7 @@ final class TopicIndex {
     }
 
     TopicBucket bucketOf(TopicName topic) {
-        return buckets[TopicChunk.bucketOf(topic)];
+        return buckets[PackedBucket.bucketOf(topic)];
     }
 
     /** Returns each topic of the selected broker names once, as the first of those names reports it, in no order. */
@@ -53,9 +53,12 @@ final class TopicIndex {
             this.buckets = origin.buckets.clone();
         }
 
-        /** Replaces a broker name's chunk of a bucket, and returns the instance of the new one that all names share. */
-        TopicChunk replace(BrokerName broker, int bucket, TopicChunk before, TopicChunk after) {
-            TopicChunk shared = buckets[bucket].shared(after);
+        /**
+         * Replaces a broker name's packed bucket of a bucket, and returns the instance of the new one that all names
+         * share.
+         */
+        PackedBucket replace(BrokerName broker, int bucket, PackedBucket before, PackedBucket after) {
+            PackedBucket shared = buckets[bucket].shared(after);
             if (!shared.equals(before)) {
                 TopicBucket changed = buckets[bucket].without(broker, before).with(broker, shared);
                 size += changed.topicCount() - buckets[bucket].topicCount();

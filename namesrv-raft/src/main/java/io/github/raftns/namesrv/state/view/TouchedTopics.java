@@ -11,8 +11,8 @@ import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class TouchedTopics {
     private final RouteView before;
     private final Set<TopicName> topics = new LinkedHashSet<>();
     private final Set<BrokerName> groups = new HashSet<>();
-    private final Set<List<TopicChunk>> compared = new HashSet<>(); // many broker names make the same change
+    private final Set<List<PackedBucket>> compared = new HashSet<>(); // many broker names make the same change
     private boolean unorderedTopicsChanged;
 
     private TouchedTopics(RouteView before) {
@@ -142,11 +142,11 @@ public final class TouchedTopics {
     }
 
     private void replaceTopics(RouteChange.TopicsReplaced change) {
-        TopicChunk former = before.topicsOf(change.broker()).chunk(change.bucket());
-        if (compared.add(List.of(former, change.chunk()))) {
+        PackedBucket former = before.topicsOf(change.broker()).packed(change.bucket());
+        if (compared.add(List.of(former, change.packed()))) {
             // Comparing in both directions also finds the removed topics, and those that have lost their mapping.
-            change.chunk().differenceFrom(former).stream().forEach(this::touch);
-            former.differenceFrom(change.chunk()).stream().forEach(this::touch);
+            change.packed().differenceFrom(former).stream().forEach(this::touch);
+            former.differenceFrom(change.packed()).stream().forEach(this::touch);
         }
     }
 

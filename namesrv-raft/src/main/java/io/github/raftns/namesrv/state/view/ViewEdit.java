@@ -7,8 +7,8 @@ import io.github.raftns.namesrv.state.row.SessionRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,8 +17,8 @@ import org.pcollections.PSortedMap;
 
 /**
  * Applies a batch of changes to a {@link RouteView} and builds the next one. Each group and namespace that the batch
- * touches is copied once, however many of its rows change, and a {@link TopicBucket} once for each replaced chunk. Rows
- * of one batch may come in any order. The removal of a row that is not there changes nothing.
+ * touches is copied once, however many of its rows change, and a {@link TopicBucket} once for each replaced packed
+ * bucket. Rows of one batch may come in any order. The removal of a row that is not there changes nothing.
  *
  * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
  */
@@ -73,12 +73,12 @@ final class ViewEdit {
     private void replaceTopics(RouteChange.TopicsReplaced change) {
         GroupViewEdit group = group(change.broker());
         int bucket = change.bucket();
-        TopicChunk former = group.chunk(bucket);
-        TopicChunk chunk = topics.replace(group.name(), bucket, former, change.chunk());
-        group.replaceChunk(bucket, chunk);
+        PackedBucket former = group.packed(bucket);
+        PackedBucket packed = topics.replace(group.name(), bucket, former, change.packed());
+        group.replaceBucket(bucket, packed);
         topicNamesChanged = topicNamesChanged
-                || chunk.size() != former.size()
-                || !chunk.missingFrom(former).isEmpty();
+                || packed.size() != former.size()
+                || !packed.missingFrom(former).isEmpty();
     }
 
     private void putTombstone(RouteChange.TombstonePut change) {

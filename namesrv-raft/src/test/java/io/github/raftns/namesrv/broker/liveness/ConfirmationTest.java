@@ -144,7 +144,7 @@ class ConfirmationTest {
         CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(5_000);
         assertThat(result).isNotDone();
-        assertThat(world.barrier.patience()).isGreaterThan(Duration.ofSeconds(5));
+        assertThat(world.barrier.lastTimeout()).isGreaterThan(Duration.ofSeconds(5));
         world.barrier.resume();
         world.pass(0);
 

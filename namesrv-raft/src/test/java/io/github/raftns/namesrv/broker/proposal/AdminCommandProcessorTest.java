@@ -10,9 +10,9 @@ import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
@@ -35,7 +35,7 @@ class AdminCommandProcessorTest {
             new LeadershipWatch(),
             log,
             barrier,
-            new StandingLiveness(),
+            new FixedLiveness(),
             new PendingTables(new ManualTime()),
             time,
             time,

@@ -9,10 +9,10 @@ import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -25,10 +25,10 @@ import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerName;
@@ -133,7 +133,7 @@ class DifferenceMatchesStateMachineTest {
             assertThat(byDifferences.entries()).as("a refusal costs no entry").hasSize(entriesBefore);
         }
         if (byDifferences.entries().size() < byTables.entries().size()) {
-            byDifferences.append(new MarkState());
+            byDifferences.append(new CompareState());
         }
         assertThat(byDifferences.entries()).hasSameSizeAs(byTables.entries());
     }
@@ -145,7 +145,10 @@ class DifferenceMatchesStateMachineTest {
                 .join();
     }
 
-    /** Returns the entry with the whole table if it counts, and with the leader's decision on whether the process is new. */
+    /**
+     * Returns the entry with the whole table if it counts, and with the leader's decision on whether the process is
+     * new.
+     */
     private RegisterBroker whole(Brokers broker) {
         RouteView view = byTables.views().view();
         Registration registration = view.withoutIgnoredTopics(broker.registration());
@@ -231,7 +234,7 @@ class DifferenceMatchesStateMachineTest {
                         leadership,
                         log,
                         new ScriptedBarrier(),
-                        new StandingLiveness(),
+                        new FixedLiveness(),
                         new PendingTables(new ManualTime()),
                         () -> Duration.ofMillis(nowMillis).toNanos(),
                         () -> nowMillis,

@@ -13,10 +13,10 @@ import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -46,7 +46,7 @@ class FullRouteTableTest {
                         leadership,
                         log,
                         new ScriptedBarrier(),
-                        new StandingLiveness(),
+                        new FixedLiveness(),
                         new PendingTables(new ManualTime()),
                         time,
                         time,

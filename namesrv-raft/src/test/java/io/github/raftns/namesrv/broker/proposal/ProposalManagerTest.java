@@ -12,21 +12,21 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RetainedSize;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -270,7 +270,7 @@ class ProposalManagerTest {
     @Test
     void aRegistrationThatAddsNothingWritesNoEntry() {
         register(broker("b").with("t1", "t2"));
-        log.append(new MarkState());
+        log.append(new CompareState());
 
         assertThat(register(broker("b").with("t2"))).isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
         assertThat(log.entries()).hasSize(2);
@@ -509,7 +509,7 @@ class ProposalManagerTest {
         leadership.publish(Nodes.follows(Nodes.N2, 2));
 
         assertThat(register(broker("b"))).isEqualTo(new Outcome.NotLeader("n2"));
-        assertThat(direct(new MarkState())).isEqualTo(new Outcome.NotLeader("n2"));
+        assertThat(direct(new CompareState())).isEqualTo(new Outcome.NotLeader("n2"));
         assertThat(log.entries()).isEmpty();
     }
 
@@ -525,8 +525,8 @@ class ProposalManagerTest {
 
     @Test
     void directCommandsAreProposedAsTheyAre() {
-        assertThat(direct(new MarkState())).isEqualTo(new Outcome.Applied(new LogIndex(1), 0));
-        assertThat(log.entries()).containsExactly(new MarkState());
+        assertThat(direct(new CompareState())).isEqualTo(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(log.entries()).containsExactly(new CompareState());
     }
 
     @Test
@@ -680,7 +680,7 @@ class ProposalManagerTest {
                         leadership,
                         log,
                         barrier,
-                        new StandingLiveness(),
+                        new FixedLiveness(),
                         new PendingTables(new ManualTime()),
                         time,
                         time,

@@ -11,10 +11,10 @@ import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.testing.ManualTime;
@@ -106,7 +106,7 @@ class ProposalRaceTest {
                         leadership,
                         onItsThread,
                         new ScriptedBarrier(),
-                        new StandingLiveness(),
+                        new FixedLiveness(),
                         new PendingTables(new ManualTime()),
                         () -> 0,
                         () -> 0,

@@ -13,7 +13,7 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
 import io.github.raftns.testkit.CapturedLog;
 import java.util.List;
@@ -120,7 +120,7 @@ class SkippedTopicsTest {
         EncodedBody body = node.ask(new NativeRequest(RequestCode.BROKER_TABLE, EncodedBody.EMPTY))
                 .answer()
                 .body();
-        return BrokerTable.parseFrom(body.buffer()).getBrokers(0).getSkippedTopicsList().stream()
+        return RegisteredBrokers.parseFrom(body.buffer()).getBrokers(0).getSkippedTopicsList().stream()
                 .map(SkippedTopicRow::getName)
                 .toList();
     }

@@ -19,7 +19,7 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
@@ -139,7 +139,7 @@ class ApplyLoopTest {
     void aMarkEndsItsBatchSoThatTheHandleIsTheStateAtTheMark() {
         Entries entries = new Entries(1);
         entries.add(SampleCommands.register("before"), null);
-        entries.add(new MarkState(), null);
+        entries.add(new CompareState(), null);
         entries.add(SampleCommands.register("after"), null);
         loop.onApply(entries);
 

@@ -218,11 +218,11 @@ class NewerFilesTest {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
                 .addField(999, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();
-        CommandWire.MarkState.Builder known = CommandWire.MarkState.newBuilder();
+        CommandWire.CompareState.Builder known = CommandWire.CompareState.newBuilder();
         return Stream.of(
                 envelope().setUnknownFields(unknown),
-                envelope().setMarkState(known.clone().setUnknownFields(unknown)),
-                envelope().setMarkState(known).setFormat(CommandCodec.FORMAT + 1));
+                envelope().setCompareState(known.clone().setUnknownFields(unknown)),
+                envelope().setCompareState(known).setFormat(CommandCodec.FORMAT + 1));
     }
 
     @ParameterizedTest

@@ -11,8 +11,8 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class WriteSubmitterTest {
     private static final LeaderRequest REGISTRATION =
             new LeaderRequest.Register(broker("b").with("t").registration());
-    private static final LeaderRequest MARK = new LeaderRequest.Direct(new MarkState());
+    private static final LeaderRequest MARK = new LeaderRequest.Direct(new CompareState());
     private static final LeaderRequest UNREGISTER =
             new LeaderRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
     private static final LeaderRequest WIPE =
@@ -361,7 +361,7 @@ class WriteSubmitterTest {
     @Test
     void oneAttemptDoesNotUseTheWholeTimeoutOfARepeatableWrite() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        begin(new LeaderRequest.Direct(new MarkState()));
+        begin(new LeaderRequest.Direct(new CompareState()));
         begin(WIPE);
 
         assertThat(forwarder.forwarded().get(0).timeout()).isEqualTo(Duration.ofSeconds(2));

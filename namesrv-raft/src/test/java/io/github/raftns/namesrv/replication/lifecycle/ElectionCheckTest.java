@@ -19,18 +19,18 @@ class ElectionCheckTest {
         return follower(number).with(voters(1, 2, 3, 4, 5)).lastIndex(20);
     }
 
-    private boolean standsAfterWaiting(Survey survey) {
-        assertThat(check.mustStand(survey)).isFalse();
+    private boolean standsAfterWaiting(MemberReports reports) {
+        assertThat(check.mustStand(reports)).isFalse();
         time.advance(WAIT);
-        return check.mustStand(survey);
+        return check.mustStand(reports);
     }
 
     @Test
     void aNewVoterThatALaggingOneDoesNotKnowStandsOnceInEachPeriod() {
-        Survey survey = grown(4).hearing(follower(3), grown(5));
+        MemberReports reports = grown(4).hearing(follower(3), grown(5));
 
-        assertThat(standsAfterWaiting(survey)).isTrue();
-        assertThat(standsAfterWaiting(survey)).isTrue();
+        assertThat(standsAfterWaiting(reports)).isTrue();
+        assertThat(standsAfterWaiting(reports)).isTrue();
     }
 
     @Test

@@ -117,7 +117,7 @@ class IdleRoundsTest {
 
     @Test
     void noRoundIsSkippedWithoutALeader() {
-        Survey leaderless = follower(1).hearing(follower(2), follower(3));
+        MemberReports leaderless = follower(1).hearing(follower(2), follower(3));
         IdleRounds idle = new IdleRounds(time);
         for (int round = 0; round < 2; round++) {
             idle.begun();

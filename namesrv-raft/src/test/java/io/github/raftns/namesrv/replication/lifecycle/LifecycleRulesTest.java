@@ -61,10 +61,10 @@ class LifecycleRulesTest {
 
     @Test
     void aFirstStartPointsAtANodeWithAnotherClusterId() throws CannotRun {
-        Survey survey =
-                new Survey(empty(1).report(), List.of(), List.of(member(2).raft()));
+        MemberReports reports = new MemberReports(
+                empty(1).report(), List.of(), List.of(member(2).raft()));
 
-        assertThat(((Step.Wait) rules(empty(1)).next(survey)).why())
+        assertThat(((Step.Wait) rules(empty(1)).next(reports)).why())
                 .contains("[host-2:9877] have another raft.clusterId");
     }
 
@@ -172,7 +172,8 @@ class LifecycleRulesTest {
     @Test
     void aFounderListensForTheMembersOfALargerClusterFirst() throws CannotRun {
         Promise promise = new Promise(id(1), HISTORY.id());
-        Survey agreed = empty(1).promising(promise).hearing(empty(2).promising(promise), empty(3).promising(promise));
+        MemberReports agreed =
+                empty(1).promising(promise).hearing(empty(2).promising(promise), empty(3).promising(promise));
         LifecycleRules rules = rules(empty(1));
 
         assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);

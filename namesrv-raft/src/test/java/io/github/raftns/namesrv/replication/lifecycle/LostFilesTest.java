@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class LostFilesTest {
-    private static final Survey ALL_DAMAGED =
+    private static final MemberReports ALL_DAMAGED =
             ReportBuilder.damaged(1).hearing(ReportBuilder.damaged(2), ReportBuilder.damaged(3));
-    private static final Survey WITH_LEADER =
+    private static final MemberReports WITH_LEADER =
             ReportBuilder.damaged(1).hearing(ReportBuilder.leader(2), ReportBuilder.follower(3));
 
     private final ManualTime time = new ManualTime();

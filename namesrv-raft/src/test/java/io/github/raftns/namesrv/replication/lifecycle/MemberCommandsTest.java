@@ -32,21 +32,21 @@ class MemberCommandsTest {
 
     private final RecordingRuntime raft = new RecordingRuntime();
 
-    private AdminReply execute(Survey survey, AdminRequest.Builder request) {
-        return new MemberCommands(raft.runtime(), survey, request.build())
+    private AdminReply execute(MemberReports reports, AdminRequest.Builder request) {
+        return new MemberCommands(raft.runtime(), reports, request.build())
                 .execute()
                 .toCompletableFuture()
                 .join();
     }
 
-    private void assertRefused(Survey survey, AdminRequest.Builder request, String reason) {
-        AdminReply reply = execute(survey, request);
+    private void assertRefused(MemberReports reports, AdminRequest.Builder request, String reason) {
+        AdminReply reply = execute(reports, request);
         assertThat(reply.getResult()).isEqualTo(AdminResult.REFUSED);
         assertThat(reply.getMessage()).contains(reason);
         assertThat(raft.changes).isEmpty();
     }
 
-    private static Survey healthy(Membership membership) {
+    private static MemberReports healthy(Membership membership) {
         return leader(1).with(membership).hearing(follower(2), follower(3));
     }
 
@@ -110,7 +110,7 @@ class MemberCommandsTest {
 
     @Test
     void aRemovalThatWouldCostTheQuorumIsRefused() {
-        Survey alone = leader(1)
+        MemberReports alone = leader(1)
                 .with(THREE.withMembers(List.of(voter(1))))
                 .with(voters(1))
                 .hearing();
@@ -156,7 +156,7 @@ class MemberCommandsTest {
 
     @Test
     void finalizingRaisesTheLevelToWhatAllSupportAndIsThenDone() {
-        Survey upgraded = leader(1)
+        MemberReports upgraded = leader(1)
                 .supporting(7)
                 .hearing(follower(2).supporting(6), follower(3).supporting(6));
 

@@ -37,15 +37,16 @@ class MembershipReconcilerTest {
         Member elsewhere =
                 new Member(voter(3).id(), member(9).remoting(), member(9).raft());
         Membership before = THREE.with(voter(3).at(elsewhere).admitting(FORMER));
-        Survey survey = leader(1).with(before).hearing(follower(2), follower(3).with(Membership.NONE));
+        MemberReports reports =
+                leader(1).with(before).hearing(follower(2), follower(3).with(Membership.NONE));
 
-        reconciler.reconcile(survey);
+        reconciler.reconcile(reports);
         time.advance(Duration.ofSeconds(9));
-        reconciler.reconcile(survey);
+        reconciler.reconcile(reports);
         assertThat(raft.changes).isEmpty();
 
         time.advance(Duration.ofSeconds(1));
-        reconciler.reconcile(survey);
+        reconciler.reconcile(reports);
         assertThat(raft.changes).containsExactly(new ChangeMembership(before.with(voter(3))));
     }
 

@@ -13,30 +13,30 @@ import org.junit.jupiter.api.Test;
 class PeerLinksTest {
     private final ManualTime time = new ManualTime();
     private final PeerLinks links = new PeerLinks(Duration.ofSeconds(1), time);
-    private final Survey survey = leader(1).hearing(follower(2), follower(3));
+    private final MemberReports reports = leader(1).hearing(follower(2), follower(3));
 
     @Test
     void aLeaderThatNoFollowerCallsHandsOver() {
         rounds(7);
 
-        assertThat(links.successor(survey)).isPresent();
+        assertThat(links.successor(reports)).isPresent();
     }
 
     @Test
     void membersThatCannotCallAreReportedOnlyAfterAMinute() {
         rounds(59);
-        assertThat(links.warning(survey.self())).isEmpty();
+        assertThat(links.warning(reports.self())).isEmpty();
 
         rounds(1);
-        assertThat(links.warning(survey.self()).orElseThrow()).contains("[n2, n3]", "host-1:9877");
+        assertThat(links.warning(reports.self()).orElseThrow()).contains("[n2, n3]", "host-1:9877");
     }
 
     @Test
     void aLeaderThatAQuorumCallsStaysAndNamesTheOthers() {
         rounds(60, 2);
 
-        assertThat(links.successor(survey)).isEmpty();
-        assertThat(links.warning(survey.self()).orElseThrow()).contains("[n3]");
+        assertThat(links.successor(reports)).isEmpty();
+        assertThat(links.warning(reports.self()).orElseThrow()).contains("[n3]");
     }
 
     @Test
@@ -45,7 +45,7 @@ class PeerLinksTest {
         time.advance(Duration.ofMinutes(5));
         rounds(1);
 
-        assertThat(links.warning(survey.self())).isEmpty();
+        assertThat(links.warning(reports.self())).isEmpty();
     }
 
     @Test
@@ -63,7 +63,7 @@ class PeerLinksTest {
     private void rounds(int count, int... callers) {
         for (int round = 0; round < count; round++) {
             IntStream.of(callers).mapToObj(ReportBuilder::id).forEach(links::onHello);
-            links.update(survey);
+            links.update(reports);
             time.advance(Duration.ofSeconds(1));
         }
     }

@@ -26,16 +26,16 @@ class RecoveryPlannerTest {
     private static final String CONFIRM = HISTORY.id().toString();
     private static final List<Member> LISTED = List.of(member(1), member(2), member(3));
 
-    private static RecoveryPlanner.Result plan(Survey survey, String confirm, String... lost) {
-        return new RecoveryPlanner(survey, LISTED)
+    private static RecoveryPlanner.Result plan(MemberReports reports, String confirm, String... lost) {
+        return new RecoveryPlanner(reports, LISTED)
                 .plan(RecoverCluster.newBuilder()
                         .setConfirm(confirm)
                         .addAllLost(List.of(lost))
                         .build());
     }
 
-    private static AdminReply reply(Survey survey, String confirm, String... lost) {
-        return ((RecoveryPlanner.FinalReply) plan(survey, confirm, lost)).reply();
+    private static AdminReply reply(MemberReports reports, String confirm, String... lost) {
+        return ((RecoveryPlanner.FinalReply) plan(reports, confirm, lost)).reply();
     }
 
     private static void assertRefused(AdminReply reply, String reason) {
@@ -63,19 +63,19 @@ class RecoveryPlannerTest {
 
     @Test
     void theLeaderOfAnUnrelatedHistoryDoesNotPreventARecovery() {
-        Survey survey = follower(1).hearing(leader(2).in(History.first(new UUID(0, 9))));
+        MemberReports reports = follower(1).hearing(leader(2).in(History.first(new UUID(0, 9))));
 
-        assertThat(plan(survey, CONFIRM, "n3")).isInstanceOf(RecoveryPlanner.Confirmed.class);
+        assertThat(plan(reports, CONFIRM, "n3")).isInstanceOf(RecoveryPlanner.Confirmed.class);
     }
 
     @Test
     void aSourceThatHasStoppedItsRuntimeRemainsTheSource() {
         NodeReport running = follower(1).report();
         NodeReport stopped = running.stopped(running.disk(), "restarting the Raft node");
-        Survey survey = new Survey(empty(2).report(), List.of(stopped), List.of());
+        MemberReports reports = new MemberReports(empty(2).report(), List.of(stopped), List.of());
 
         assertThat(stopped.lastLog()).isEqualTo(running.lastLog());
-        assertThat(((RecoveryPlanner.Confirmed) plan(survey, CONFIRM, "n3")).source())
+        assertThat(((RecoveryPlanner.Confirmed) plan(reports, CONFIRM, "n3")).source())
                 .isEqualTo(stopped);
     }
 
@@ -88,10 +88,10 @@ class RecoveryPlannerTest {
 
     @Test
     void aMajorityThatCanMigrateIsNotRecovered() {
-        Survey survey = empty(1).condition(DiskState.Condition.FORMAT_ONE)
+        MemberReports reports = empty(1).condition(DiskState.Condition.FORMAT_ONE)
                 .hearing(empty(2).condition(DiskState.Condition.FORMAT_ONE));
 
-        assertRefused(reply(survey, CONFIRM, "n3"), "a majority of the voters answers");
+        assertRefused(reply(reports, CONFIRM, "n3"), "a majority of the voters answers");
     }
 
     @Test
@@ -120,7 +120,7 @@ class RecoveryPlannerTest {
 
     @Test
     void theOperatorMustNameTheHistoryAndEverySilentVoter() {
-        Survey alone = follower(1).hearing();
+        MemberReports alone = follower(1).hearing();
 
         assertRefused(reply(alone, "yes", "n2", "n3"), "--confirm must name the history of the plan, " + CONFIRM);
         assertRefused(reply(alone, CONFIRM, "n2"), "the voters [n3] do not answer");
@@ -139,9 +139,10 @@ class RecoveryPlannerTest {
 
     @Test
     void theSuccessorExpectsAllMembersButTheLeavingOnes() {
-        Survey survey = follower(1).with(THREE.with(voter(3).markedLeaving())).hearing();
+        MemberReports reports =
+                follower(1).with(THREE.with(voter(3).markedLeaving())).hearing();
 
-        Founding founding = new RecoveryPlanner(survey, LISTED).founding(HISTORY, new UUID(0, 9));
+        Founding founding = new RecoveryPlanner(reports, LISTED).founding(HISTORY, new UUID(0, 9));
 
         assertThat(founding.history().replaces(HISTORY)).isTrue();
         assertThat(founding.members()).extracting(ClusterMember::id).containsExactly(id(1), id(2));
@@ -149,12 +150,12 @@ class RecoveryPlannerTest {
 
     @Test
     void aRecoveryKeepsTheLevelThoughItsSourceSupportsAHigherOne() {
-        Survey survey = ReportBuilder.follower(1)
+        MemberReports reports = ReportBuilder.follower(1)
                 .supporting(7)
                 .with(ReportBuilder.THREE.withFeatureLevel(6))
                 .hearing();
 
-        Founding founding = new RecoveryPlanner(survey, List.of()).founding(ReportBuilder.HISTORY, new UUID(0, 9));
+        Founding founding = new RecoveryPlanner(reports, List.of()).founding(ReportBuilder.HISTORY, new UUID(0, 9));
 
         assertThat(founding.featureLevel()).isEqualTo(6);
     }

@@ -178,9 +178,10 @@ final class ReportBuilder {
                 LifecycleSettings.LISTEN_BEFORE_FOUNDING);
     }
 
-    /** Returns this node's survey of a round in which these nodes answered. */
-    Survey hearing(ReportBuilder... others) {
-        return new Survey(report(), Stream.of(others).map(ReportBuilder::report).toList(), List.of());
+    /** Returns this node's reports of a round in which these nodes answered. */
+    MemberReports hearing(ReportBuilder... others) {
+        return new MemberReports(
+                report(), Stream.of(others).map(ReportBuilder::report).toList(), List.of());
     }
 
     static NodeId id(int number) {

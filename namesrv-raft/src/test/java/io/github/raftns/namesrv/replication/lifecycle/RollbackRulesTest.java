@@ -16,9 +16,9 @@ class RollbackRulesTest {
     @ParameterizedTest
     @CsvSource({"2, 11, true", "3, 9, true", "2, 10, false", "1, 4, false"})
     void aDirectoryIsRolledBackIfItLacksAnEntryThatAMemberSawItHold(long term, long index, boolean rolledBack) {
-        Survey survey = follower(1).hearing(follower(2).remembering(1, term, index));
+        MemberReports reports = follower(1).hearing(follower(2).remembering(1, term, index));
 
-        assertThat(RollbackRules.whyRolledBack(survey).isPresent()).isEqualTo(rolledBack);
+        assertThat(RollbackRules.whyRolledBack(reports).isPresent()).isEqualTo(rolledBack);
     }
 
     @Test
@@ -44,9 +44,10 @@ class RollbackRulesTest {
 
     @Test
     void aMembersHighestLogPositionIsKeptUntilItLeaves() {
-        Survey survey = follower(1).remembering(2, 2, 50).remembering(4, 2, 50).hearing(follower(2));
+        MemberReports reports =
+                follower(1).remembering(2, 2, 50).remembering(4, 2, 50).hearing(follower(2));
 
-        assertThat(RollbackRules.heldByPeers(survey)).isEqualTo(Map.of(ReportBuilder.peer(2), new LogPosition(2, 50)));
+        assertThat(RollbackRules.heldByPeers(reports)).isEqualTo(Map.of(ReportBuilder.peer(2), new LogPosition(2, 50)));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +12,9 @@ import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.rpc.model.HostPort;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PeerForwarderIT implements LeaderApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final LeaderRequest WRITE = new LeaderRequest.Direct(new MarkState());
+    private static final LeaderRequest WRITE = new LeaderRequest.Direct(new CompareState());
 
     /** Two requests of each of 300 brokers, which is what two followers forward when all shut down at once. */
     private static final int BURST = 600;

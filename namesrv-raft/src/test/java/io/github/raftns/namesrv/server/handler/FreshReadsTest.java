@@ -64,7 +64,7 @@ class FreshReadsTest {
         RecordedCall linearizable = node.ask(read, asking(ReadFreshness.linearizable(PATIENCE)));
         RecordedCall later = node.ask(read, asking(ReadFreshness.atLeast(9, PATIENCE)));
         assertThat(List.of(linearizable.isAnswered(), later.isAnswered())).containsOnly(false);
-        assertThat(node.barrier.patience()).isEqualTo(PATIENCE);
+        assertThat(node.barrier.lastTimeout()).isEqualTo(PATIENCE);
 
         node.barrier.refuse("no majority");
 
@@ -114,7 +114,7 @@ class FreshReadsTest {
         node.barrier.pause();
         node.ask(LOOKUP, asking(ReadFreshness.linearizable(Duration.ofMillis(Long.MAX_VALUE))));
 
-        assertThat(node.barrier.patience()).isEqualTo(FreshReads.MAX_WAIT);
+        assertThat(node.barrier.lastTimeout()).isEqualTo(FreshReads.MAX_WAIT);
     }
 
     @Test

@@ -10,8 +10,8 @@ import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.NodeCondition;
 import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
@@ -32,17 +32,17 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.CompareReply;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
-import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.RowDigest;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Duration;
@@ -115,7 +115,7 @@ class NativeHandlerTest {
         node.log.append(new ChangePermission(new BrokerName("b"), false, 777));
         node.time.advance(Duration.ofSeconds(2));
 
-        BrokerTable table = ask(RequestCode.BROKER_TABLE, BrokerTable.parser());
+        RegisteredBrokers table = ask(RequestCode.BROKER_TABLE, RegisteredBrokers.parser());
 
         assertThat(table.getIndex()).isEqualTo(2);
         assertThat(table.getBrokersList())
@@ -154,7 +154,7 @@ class NativeHandlerTest {
         node.log.append(new FenceBroker(
                 replica.key(), replica.epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1_700_000_000_123L));
 
-        BrokerTable table = ask(RequestCode.BROKER_TABLE, BrokerTable.parser());
+        RegisteredBrokers table = ask(RequestCode.BROKER_TABLE, RegisteredBrokers.parser());
 
         assertThat(table.getBrokers(0).getFenced()).isTrue();
         assertThat(table.getBrokers(0).getFencedSinceMillis()).isEqualTo(1_700_000_000_123L);
@@ -178,16 +178,16 @@ class NativeHandlerTest {
     void aMarkGoesThroughTheLogAndItsIndexIsAnswered() throws InvalidProtocolBufferException {
         node.register(broker("b"));
 
-        MarkReply reply = ask(RequestCode.MARK_STATE, MarkReply.parser());
+        CompareReply reply = ask(RequestCode.COMPARE_STATE, CompareReply.parser());
 
         assertThat(reply.getIndex()).isEqualTo(2);
-        assertThat(node.log.entries().get(1)).isEqualTo(new MarkState());
+        assertThat(node.log.entries().get(1)).isEqualTo(new CompareState());
     }
 
     @Test
     void aMarkOnAFollowerGoesToTheLeader() {
         node.leadership.publish(Nodes.follows(Nodes.N2, 2));
-        RecordedCall call = node.ask(new NativeRequest(RequestCode.MARK_STATE, EncodedBody.EMPTY));
+        RecordedCall call = node.ask(new NativeRequest(RequestCode.COMPARE_STATE, EncodedBody.EMPTY));
         node.forwarder.forwarded().get(0).word().complete(new Outcome.Applied(new LogIndex(9), 0));
 
         assertThat(call.answer().code()).isZero();
@@ -197,7 +197,7 @@ class NativeHandlerTest {
     void withoutALeaderAMarkIsToldSoAtOnce() {
         node.leadership.publish(Nodes.noLeader(2));
 
-        Response answer = node.askExtended(new NativeRequest(RequestCode.MARK_STATE, EncodedBody.EMPTY))
+        Response answer = node.askExtended(new NativeRequest(RequestCode.COMPARE_STATE, EncodedBody.EMPTY))
                 .answer();
 
         assertThat(answer.code()).isEqualTo(ResponseCode.NOT_LEADER);
@@ -207,7 +207,7 @@ class NativeHandlerTest {
     @Test
     void aLeaderThatTakesNothingIsNotLeaderInTheEnd() {
         node.leadership.publish(Nodes.follows(Nodes.N2, 2));
-        RecordedCall call = node.ask(new NativeRequest(RequestCode.MARK_STATE, EncodedBody.EMPTY));
+        RecordedCall call = node.ask(new NativeRequest(RequestCode.COMPARE_STATE, EncodedBody.EMPTY));
         node.forwarder.forwarded().get(0).word().complete(new Outcome.NotLeader("n3"));
         node.leadership.publish(Nodes.noLeader(3));
         assertThat(call.isAnswered()).isFalse();

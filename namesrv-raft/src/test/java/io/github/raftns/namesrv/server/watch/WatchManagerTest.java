@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -56,7 +56,7 @@ class WatchManagerTest {
 
         node.register(broker("c").with("U"));
         node.register(broker("b").with("T", "U").versioned(2));
-        node.append(new MarkState());
+        node.append(new CompareState());
         node.settle();
 
         assertThat(watcher.told()).hasSize(told);
@@ -391,7 +391,7 @@ class WatchManagerTest {
         watcher.watch(node.watches, "T");
         node.settle();
         int told = watcher.told().size();
-        node.append(new MarkState());
+        node.append(new CompareState());
         node.pass(WatchLimits.DEFAULT.heartbeat());
 
         assertThat(watcher.told()).hasSizeGreaterThan(told);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -178,7 +178,7 @@ class WatchersLearnTheTruthTest {
                         random.nextBoolean());
             case 7:
                 return random.nextBoolean()
-                        ? new MarkState()
+                        ? new CompareState()
                         : new DeleteTopic(new TopicName(pick(random, TOPICS)), null);
             default:
                 break;

@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.simulation.failover.ModelBroker;
 import io.github.raftns.namesrv.simulation.pairs.Finding.Kind;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -150,7 +150,7 @@ enum FailoverBug {
     UNCOUNTED_CLOSE_MEANS_NOTHING(
             Kind.DEAD_BROKER_ROUTED,
             "1,PLAIN_PAIR,MASTER_ALONE,busy,DROPPED,NODE_PAUSES,8000,MASTER_KILLED",
-            commands(command -> command instanceof FenceBroker ? new MarkState() : command)),
+            commands(command -> command instanceof FenceBroker ? new CompareState() : command)),
 
     /** In place of each unfence, all topics are named as unordered, since no other route would show the fence. */
     FENCE_IS_NEVER_LIFTED(

@@ -7,13 +7,13 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.EvictSession;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
@@ -191,7 +191,7 @@ final class Golden {
         commands.put("command-3-purge-tombstones", new PurgeRows(new BrokerName("a"), PurgeRows.Kind.TOMBSTONES, 7));
         commands.put(
                 "command-3-purge-failover-group", new PurgeRows(new BrokerName("a"), PurgeRows.Kind.FAILOVER_GROUP, 7));
-        commands.put("command-1-mark-state", new MarkState());
+        commands.put("command-1-mark-state", new CompareState());
         commands.put("command-1-put-kv", new PutKv(ORDER, new KvValue("broker-a:8;broker-b:8")));
         commands.put(
                 "command-5-replace-kv",

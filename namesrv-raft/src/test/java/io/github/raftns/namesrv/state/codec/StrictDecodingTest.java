@@ -43,7 +43,7 @@ class StrictDecodingTest {
     void anotherFormatIsRefusedByItsNumber() {
         byte[] later = CommandWire.CommandEnvelope.newBuilder()
                 .setFormat(2)
-                .setMarkState(CommandWire.MarkState.getDefaultInstance())
+                .setCompareState(CommandWire.CompareState.getDefaultInstance())
                 .build()
                 .toByteArray();
 
@@ -56,7 +56,7 @@ class StrictDecodingTest {
     @Test
     void aMissingFormatIsRefused() {
         byte[] bytes = CommandWire.CommandEnvelope.newBuilder()
-                .setMarkState(CommandWire.MarkState.getDefaultInstance())
+                .setCompareState(CommandWire.CompareState.getDefaultInstance())
                 .build()
                 .toByteArray();
 
@@ -185,8 +185,8 @@ class StrictDecodingTest {
 
         registration.addTopics(registration.getTopics(0));
         assertRefused(envelope, "not ascending");
-        registration.addTopicChunks(ByteString.EMPTY);
-        assertRefused(envelope, "both topics and topic_chunks");
+        registration.addPackedBuckets(ByteString.EMPTY);
+        assertRefused(envelope, "both topics and packed_buckets");
     }
 
     @Test
@@ -194,7 +194,7 @@ class StrictDecodingTest {
         CommandWire.CommandEnvelope.Builder envelope = golden("command-2-register-broker-full");
         ValueWire.Registration.Builder registration =
                 envelope.getRegisterBrokerBuilder().getRegistrationBuilder();
-        registration.addTopicChunks(registration.getTopicChunks(0));
+        registration.addPackedBuckets(registration.getPackedBuckets(0));
 
         assertRefused(envelope, "two chunks of topics are of bucket");
     }
@@ -385,7 +385,7 @@ class StrictDecodingTest {
             "register_broker.registration.zone",
             "register_broker.registration.filter_servers",
             "register_broker.registration.filter_servers.addresses",
-            "register_broker.registration.topic_chunks",
+            "register_broker.registration.packed_buckets",
             "expire_broker.expected_version",
             "fence_broker.expected_version",
             "delete_topic.cluster",

@@ -5,13 +5,13 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.EvictSession;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
@@ -189,7 +189,7 @@ public final class Vocabulary {
                 fence,
                 unfence,
                 writes().map(write -> write),
-                Arbitraries.just((Command) new MarkState()),
+                Arbitraries.just((Command) new CompareState()),
                 drop,
                 settingsChanged(),
                 sessions(),

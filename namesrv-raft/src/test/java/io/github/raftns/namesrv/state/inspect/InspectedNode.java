@@ -25,13 +25,13 @@ import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.time.Duration;
@@ -85,8 +85,8 @@ final class InspectedNode {
         node.log.append(new CommandEntry(fence, new Origin(1, "node 1", reason)));
     }
 
-    BrokerTable brokers() {
-        return ask(RequestCode.BROKER_TABLE, BrokerTable.getDefaultInstance(), BrokerTable.parser());
+    RegisteredBrokers brokers() {
+        return ask(RequestCode.BROKER_TABLE, RegisteredBrokers.getDefaultInstance(), RegisteredBrokers.parser());
     }
 
     NodeStatus status(StatusRequest.Builder request) {

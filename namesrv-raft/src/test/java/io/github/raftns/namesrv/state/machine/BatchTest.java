@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
@@ -94,18 +94,18 @@ class BatchTest {
         commit(5);
 
         Batch batch = machine.begin();
-        assertThatThrownBy(() -> batch.apply(at(5), TERM, new MarkState())).isInstanceOf(StateFault.class);
-        assertThatThrownBy(() -> batch.apply(at(4), TERM, new MarkState())).isInstanceOf(StateFault.class);
-        batch.apply(at(6), TERM, new MarkState());
-        assertThatThrownBy(() -> batch.apply(at(6), TERM, new MarkState())).isInstanceOf(StateFault.class);
+        assertThatThrownBy(() -> batch.apply(at(5), TERM, new CompareState())).isInstanceOf(StateFault.class);
+        assertThatThrownBy(() -> batch.apply(at(4), TERM, new CompareState())).isInstanceOf(StateFault.class);
+        batch.apply(at(6), TERM, new CompareState());
+        assertThatThrownBy(() -> batch.apply(at(6), TERM, new CompareState())).isInstanceOf(StateFault.class);
     }
 
     @Test
     void anEntryOfAnEarlierTermIsAFault() {
         Batch batch = machine.begin();
-        batch.apply(at(1), new Term(3), new MarkState());
+        batch.apply(at(1), new Term(3), new CompareState());
 
-        assertThatThrownBy(() -> batch.apply(at(2), new Term(2), new MarkState()))
+        assertThatThrownBy(() -> batch.apply(at(2), new Term(2), new CompareState()))
                 .isInstanceOf(StateFault.class);
     }
 
@@ -115,13 +115,13 @@ class BatchTest {
         store.write(new WriteBatch().put(RowKeys.group(SmallWorld.name("a")), new byte[] {1, 2, 3}));
         store.writes.clear();
         Batch batch = machine.begin();
-        batch.apply(at(2), TERM, new MarkState());
+        batch.apply(at(2), TERM, new CompareState());
 
         assertThatThrownBy(() -> batch.apply(at(3), TERM, REGISTER))
                 .isInstanceOf(StateFault.class)
                 .hasMessageContaining("group/a");
         assertThatThrownBy(batch::commit).isInstanceOf(StateFault.class);
-        assertThatThrownBy(() -> batch.apply(at(4), TERM, new MarkState())).isInstanceOf(StateFault.class);
+        assertThatThrownBy(() -> batch.apply(at(4), TERM, new CompareState())).isInstanceOf(StateFault.class);
 
         assertThat(store.writes).isEmpty();
         assertThat(machine.applied().index()).isEqualTo(at(1));
@@ -154,7 +154,7 @@ class BatchTest {
         Batch first = machine.begin();
         Batch second = machine.begin();
         first.apply(at(1), TERM, REGISTER);
-        second.apply(at(1), TERM, new MarkState());
+        second.apply(at(1), TERM, new CompareState());
         first.commit();
 
         assertThatThrownBy(second::commit).isInstanceOf(StateFault.class);

@@ -19,10 +19,10 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.store.KeyValueStore;
@@ -111,7 +111,7 @@ class CostTest {
         apply(whole(registration(identity("c", "b7", 0, "h7"), version(1), topics(TOPICS))));
 
         assertThat(store.visited).isEqualTo(1);
-        assertThat(store.gets).isLessThanOrEqualTo(TopicChunk.BUCKETS + 3);
+        assertThat(store.gets).isLessThanOrEqualTo(PackedBucket.BUCKETS + 3);
     }
 
     @Test
@@ -163,7 +163,7 @@ class CostTest {
     void sixtyThousandTopicsOfOneBrokerAreOneEntry() {
         apply(whole(registration(identity("c", "big", 0, "h"), version(1), topics(60_000))));
 
-        assertThat(store.gets).isLessThanOrEqualTo(2 * TopicChunk.BUCKETS + 8);
+        assertThat(store.gets).isLessThanOrEqualTo(2 * PackedBucket.BUCKETS + 8);
         assertThat(StateRows.recount(store)).isEqualTo(machine.applied().digest());
         long[] topics = {0};
         store.scan(RowKeys.rowsOf(RowKind.TOPICS, name("big")), (key, value) -> {

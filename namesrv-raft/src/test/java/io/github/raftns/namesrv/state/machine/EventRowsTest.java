@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.command.CommandEntry;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventHistory;
@@ -61,9 +61,9 @@ class EventRowsTest {
 
     @Test
     void theBytesOfAnOriginAndOfAnEventStay() {
-        byte[] entry = OriginCodec.append(CommandCodec.encode(new MarkState()), ORIGIN);
+        byte[] entry = OriginCodec.append(CommandCodec.encode(new CompareState()), ORIGIN);
         assertThat(HexFormat.of().formatHex(entry)).isEqualTo("08013a00a2060708021201721a00");
-        assertThat(CommandCodec.decode(ByteBuffer.wrap(entry))).isEqualTo(new CommandEntry(new MarkState(), ORIGIN));
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(entry))).isEqualTo(new CommandEntry(new CompareState(), ORIGIN));
 
         Event.Replica replica = new Event.Replica(BrokerId.MASTER, new BrokerAddress("h"));
         Event.Topics topics =

@@ -128,7 +128,7 @@ final class Invariants {
                 assertThat(record.epoch().index())
                         .isLessThanOrEqualTo(node.index().value());
             } else if (put instanceof RouteChange.TopicsReplaced topic) {
-                topic.chunk().stream().forEach(one -> topics.add(topic.broker() + "/" + one.name()));
+                topic.packed().stream().forEach(one -> topics.add(topic.broker() + "/" + one.name()));
                 assertThat(withReplicas).as("%s has topics", topic.broker()).contains(topic.broker());
             } else if (put instanceof RouteChange.TombstonePut tombstone) {
                 withTombstones.add(tombstone.tombstone().broker());

@@ -19,10 +19,10 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
@@ -33,7 +33,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A machine with its store and its log, one entry a batch; every entry is followed by a check of what must always hold. */
+/**
+ * A machine with its store and its log, one entry a batch; every entry is followed by a check of what must always hold.
+ */
 final class Node {
     private final KeyValueStore store;
     private final StateMachine machine;
@@ -127,7 +129,7 @@ final class Node {
     }
 
     Optional<ReportedTopic> topic(BrokerName broker, TopicName topic) {
-        byte[] key = RowKeys.topics(broker, TopicChunk.bucketOf(topic));
+        byte[] key = RowKeys.topics(broker, PackedBucket.bucketOf(topic));
         return Optional.ofNullable(store.get(key))
                 .map(value -> RowValues.topics(key, value).get(topic));
     }

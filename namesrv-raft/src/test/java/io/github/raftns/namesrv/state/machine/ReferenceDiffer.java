@@ -106,7 +106,7 @@ final class ReferenceDiffer implements RegistrationDiffer {
                     when put.key().name().equals(name) -> replicas.put(put.key().id(), put);
                     case RouteChange.TopicsReplaced put
                     when put.broker().equals(name) ->
-                        put.chunk().stream().forEach(topic -> topics.put(topic.name(), topic));
+                        put.packed().stream().forEach(topic -> topics.put(topic.name(), topic));
                     case RouteChange.TombstonePut(Tombstone put)
                     when put.broker().equals(name) -> tombstones.put(put.topic(), put);
                     case RouteChange.GroupRemoved _,

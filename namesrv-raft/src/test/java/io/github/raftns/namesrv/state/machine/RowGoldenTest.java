@@ -28,10 +28,10 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.OrderMark;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.WriteBatch;
@@ -111,8 +111,8 @@ class RowGoldenTest {
                 "row-1-member-fenced",
                 new RouteChange.ReplicaPut(plain.withFence(
                         new ReplicaRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.MERELY_SILENT))));
-        TopicChunk chunk = TopicSet.of(List.of(SmallWorld.topic("T", 8), SmallWorld.mapped("Uz", 8)))
-                .chunks()
+        PackedBucket chunk = TopicSet.of(List.of(SmallWorld.topic("T", 8), SmallWorld.mapped("Uz", 8)))
+                .packedBuckets()
                 .get(0);
         rows.put("row-2-topics", new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
         Map.of(
@@ -123,9 +123,9 @@ class RowGoldenTest {
                         "row-5-topics-compaction",
                         OrderMark.COMPACTION)
                 .forEach((name, mark) -> {
-                    TopicChunk marked = TopicSet.of(
+                    PackedBucket marked = TopicSet.of(
                                     new ReportedTopic(SmallWorld.topic("T", 8).config(), null, mark))
-                            .chunk(chunk.bucket());
+                            .packed(chunk.bucket());
                     rows.put(name, new RouteChange.TopicsReplaced(BROKER, marked.bucket(), marked));
                 });
         rows.put(
@@ -189,7 +189,7 @@ class RowGoldenTest {
 
             List<RouteChange> read = new ArrayList<>();
             StateRows.forEach(store, read::add);
-            TopicChunk chunk = TopicSet.of(file.getValue()).chunks().get(0);
+            PackedBucket chunk = TopicSet.of(file.getValue()).packedBuckets().get(0);
             assertThat(read).containsExactly(new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
         }
     }
@@ -211,7 +211,7 @@ class RowGoldenTest {
                 formatOne.write(new WriteBatch().put(key, value));
                 topics.add(SmallWorld.topic(topic, 8));
             }
-            for (TopicChunk chunk : TopicSet.of(topics).chunks()) {
+            for (PackedBucket chunk : TopicSet.of(topics).packedBuckets()) {
                 byte[] key = RowKeys.topics(new BrokerName(broker), chunk.bucket());
                 expected.write(new WriteBatch().put(key, chunk.toByteArray()));
             }

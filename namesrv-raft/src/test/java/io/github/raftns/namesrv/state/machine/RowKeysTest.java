@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ class RowKeysTest {
         assertThat(RowKeys.groupName(RowKeys.group(name))).isEqualTo(name);
         assertThat(RowKeys.replicaKey(RowKeys.replica(replica))).isEqualTo(replica);
         RowKeys.BrokerTopic expected = new RowKeys.BrokerTopic(name, new TopicName(topic));
-        int bucket = TopicChunk.bucketOf(expected.topic());
+        int bucket = PackedBucket.bucketOf(expected.topic());
         assertThat(RowKeys.brokerBucket(RowKeys.topics(name, bucket)))
                 .isEqualTo(new RowKeys.BrokerBucket(name, bucket));
         assertThat(RowKeys.brokerTopic(RowKeys.tombstone(name, expected.topic())))

@@ -250,7 +250,7 @@ final class SessionGame {
             if (change instanceof RouteChange.KvPut put) {
                 appearances.merge(put.value().text(), 1, Integer::sum);
             } else if (change instanceof RouteChange.TopicsReplaced put) {
-                put.chunk().stream()
+                put.packed().stream()
                         .forEach(topic -> appearances.merge(mark(topic.config().readQueues()), 1, Integer::sum));
             }
         }

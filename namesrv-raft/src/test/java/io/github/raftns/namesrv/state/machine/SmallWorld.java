@@ -4,12 +4,12 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -48,7 +48,10 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** A world so small that everything collides: few clusters, names, ids, addresses, topics, and versions that grow or lie. */
+/**
+ * A world so small that everything collides: few clusters, names, ids, addresses, topics, and versions that grow or
+ * lie.
+ */
 final class SmallWorld {
     private SmallWorld() {}
 
@@ -180,7 +183,7 @@ final class SmallWorld {
         Arbitrary<Move> permission = Combinators.combine(
                         Arbitraries.of("a", "b", "a.b", "n\0", "never"), Arbitraries.of(true, false))
                 .as((name, writable) -> node -> new ChangePermission(name(name), writable, 7));
-        Arbitrary<Move> mark = Arbitraries.just(node -> new MarkState());
+        Arbitrary<Move> mark = Arbitraries.just(node -> new CompareState());
         Arbitrary<Move> drop = Combinators.combine(
                         registrations(),
                         Arbitraries.of(Aim.class),

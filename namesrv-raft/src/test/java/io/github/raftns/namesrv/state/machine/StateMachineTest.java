@@ -16,12 +16,12 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -107,7 +107,7 @@ class StateMachineTest {
 
     @Test
     void aFirstRegistrationIsStoredWithItsIndexAsEpochAndRevision() {
-        node.append(new MarkState());
+        node.append(new CompareState());
         register(MASTER, 1, topic("t1", 4), mapped("t2", 8));
 
         assertThat(replica(0))
@@ -1108,7 +1108,7 @@ class StateMachineTest {
         register(MASTER, 1);
         SortedMap<String, String> rows = node.rows();
 
-        assertApplied(node.append(new MarkState()), 0);
+        assertApplied(node.append(new CompareState()), 0);
 
         assertThat(node.rows()).isEqualTo(rows);
         assertThat(StateRows.appliedPoint(node.store()).index()).isEqualTo(new LogIndex(2));

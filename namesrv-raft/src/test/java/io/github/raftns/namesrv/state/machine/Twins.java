@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
@@ -67,7 +67,7 @@ final class Twins {
     Optional<RegisterBroker> judge(Registration registration) {
         Optional<RegisterBroker> difference = differ.difference(rows(), registration, LEADER_TIME);
         if (difference.isEmpty()) {
-            entry(new MarkState(), SmallWorld.whole(registration));
+            entry(new CompareState(), SmallWorld.whole(registration));
         }
         return difference;
     }
@@ -83,7 +83,7 @@ final class Twins {
             assertThat(stale && fresh).as("a fresh difference has a moved base").isFalse();
             if (stale) {
                 moved++;
-                Outcome outcome = entry(difference, new MarkState());
+                Outcome outcome = entry(difference, new CompareState());
                 assertThat(outcome)
                         .isInstanceOfSatisfying(
                                 Outcome.Refused.class,
@@ -105,7 +105,7 @@ final class Twins {
             next = differ.difference(rows(), registration, LEADER_TIME);
         }
         if (judged.isPresent()) {
-            entry(new MarkState(), SmallWorld.whole(registration));
+            entry(new CompareState(), SmallWorld.whole(registration));
         }
     }
 

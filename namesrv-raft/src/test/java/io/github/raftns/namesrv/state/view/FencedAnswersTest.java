@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -111,7 +111,7 @@ class FencedAnswersTest {
                         chosen == 7
                                 ? expire(fenced, replica)
                                 : new UnregisterBroker(replica.identity(), replica.epoch()));
-                removed.append(new MarkState());
+                removed.append(new CompareState());
             } else if (liveOf(fenced, replica.key().name()) > 1) {
                 fenced.append(chosen == 7 ? expire(fenced, replica) : fence(fenced, replica));
                 removed.append(expire(removed, replica));

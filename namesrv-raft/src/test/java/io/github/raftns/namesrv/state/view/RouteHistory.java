@@ -20,9 +20,9 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.UnorderedTopics;
@@ -185,7 +185,7 @@ final class RouteHistory {
                     case 1 -> Rows.flagged(broker, topic, random.nextInt(4));
                     default -> Rows.topic(broker, topic, 1 + random.nextInt(2), 4 + random.nextInt(4));
                 };
-        topics.put(List.of(broker, topic), put.chunk().topicAt(0));
+        topics.put(List.of(broker, topic), put.packed().topicAt(0));
         batch.add(bucketRow(broker, topic));
         touch(broker, false, batch);
     }
@@ -295,9 +295,9 @@ final class RouteHistory {
     }
 
     private RouteChange bucketRow(String broker, String topic) {
-        int bucket = TopicChunk.bucketOf(new TopicName(topic));
+        int bucket = PackedBucket.bucketOf(new TopicName(topic));
         return new RouteChange.TopicsReplaced(
-                new BrokerName(broker), bucket, topicsOf(broker).chunk(bucket));
+                new BrokerName(broker), bucket, topicsOf(broker).packed(bucket));
     }
 
     /** What the model says of one row. */
@@ -345,7 +345,7 @@ final class RouteHistory {
         } else if (row instanceof RouteChange.ReplicaPut put) {
             return RowWeight.of(put.replica());
         } else if (row instanceof RouteChange.TopicsReplaced put) {
-            return RowWeight.of(put.broker(), TopicSet.ofChunks(List.of(put.chunk())));
+            return RowWeight.of(put.broker(), TopicSet.ofPacked(List.of(put.packed())));
         } else if (row instanceof RouteChange.TombstonePut put) {
             return RowWeight.of(put.tombstone());
         } else if (row instanceof RouteChange.KvPut put) {

@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.testing.RetainedSize;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the heap that cached routes really take with their limit. Each bucket has its part, so one is filled. */
 class RouteMemoryTest {
-    private static final long BUCKET_BYTES = Runtime.getRuntime().maxMemory() / 4 / TopicChunk.BUCKETS;
+    private static final long BUCKET_BYTES = Runtime.getRuntime().maxMemory() / 4 / PackedBucket.BUCKETS;
     private static final int ZONES = 3;
 
     private final RouteViewHolder views = new RouteViewHolder();
@@ -72,7 +72,7 @@ class RouteMemoryTest {
     private List<TopicName> register(int brokers, long topicCount, Function<String, String> naming) {
         List<TopicName> topics = IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> new TopicName(naming.apply("t" + i)))
-                .filter(topic -> TopicChunk.bucketOf(topic) == 0)
+                .filter(topic -> PackedBucket.bucketOf(topic) == 0)
                 .limit(topicCount)
                 .toList();
         TopicSet table = TopicSet.of(topics.stream()

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
@@ -45,17 +45,17 @@ class RouteViewScaleTest {
 
     /** Returns equal chunks in instances of their own, as the store gives them. */
     private static TopicSet copy(TopicSet topics) {
-        return TopicSet.ofChunks(topics.chunks().stream()
-                .map(chunk -> TopicChunk.parse(chunk.toByteArray()))
+        return TopicSet.ofPacked(topics.packedBuckets().stream()
+                .map(chunk -> PackedBucket.parse(chunk.toByteArray()))
                 .toList());
     }
 
     @Test
     void equalChunksAreHeldOnce() {
-        Set<TopicChunk> instances = Collections.newSetFromMap(new IdentityHashMap<>());
-        views.view().groups().forEach(group -> instances.addAll(group.topics().chunks()));
+        Set<PackedBucket> instances = Collections.newSetFromMap(new IdentityHashMap<>());
+        views.view().groups().forEach(group -> instances.addAll(group.topics().packedBuckets()));
 
-        assertThat(instances).hasSizeLessThanOrEqualTo(TopicChunk.BUCKETS + BROKERS);
+        assertThat(instances).hasSizeLessThanOrEqualTo(PackedBucket.BUCKETS + BROKERS);
         assertThat(views.view().topicCount()).isEqualTo(TOPICS + BROKERS);
         assertThat(views.view().routedTopics()).hasSize(TOPICS + BROKERS);
         assertThat(views.view().brokersOf(new TopicName("topic-7")))
@@ -76,7 +76,7 @@ class RouteViewScaleTest {
         views.publish(at(2), Rows.topics("broker-3", table));
 
         assertThat(route(changed)).isNotEqualTo(before.get(changed));
-        before.keySet().removeIf(topic -> TopicChunk.bucketOf(topic) == TopicChunk.bucketOf(changed));
+        before.keySet().removeIf(topic -> PackedBucket.bucketOf(topic) == PackedBucket.bucketOf(changed));
         assertThat(before)
                 .hasSizeGreaterThan(90)
                 .allSatisfy((topic, body) -> assertThat(route(topic)).isSameAs(body));

@@ -20,10 +20,10 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
@@ -103,7 +103,7 @@ final class Rows {
 
     static RouteChange topicGone(String broker, String topic) {
         return new RouteChange.TopicsReplaced(
-                new BrokerName(broker), TopicChunk.bucketOf(new TopicName(topic)), TopicChunk.EMPTY);
+                new BrokerName(broker), PackedBucket.bucketOf(new TopicName(topic)), PackedBucket.EMPTY);
     }
 
     /** Makes this the only topic of its bucket. */
@@ -112,7 +112,7 @@ final class Rows {
     }
 
     static List<RouteChange> topics(String broker, TopicSet topics) {
-        return topics.chunks().stream()
+        return topics.packedBuckets().stream()
                 .<RouteChange>map(
                         chunk -> new RouteChange.TopicsReplaced(new BrokerName(broker), chunk.bucket(), chunk))
                 .toList();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
@@ -129,9 +129,9 @@ class TouchedTopicsTest {
         rows.addAll(Rows.topics("b", Rows.numbered("T", topics)));
         publish(rows);
         List<RouteChange> leaving = new ArrayList<>(List.of(Rows.replicaGone("b", 0)));
-        IntStream.range(0, TopicChunk.BUCKETS)
+        IntStream.range(0, PackedBucket.BUCKETS)
                 .forEach(bucket ->
-                        leaving.add(new RouteChange.TopicsReplaced(new BrokerName("b"), bucket, TopicChunk.EMPTY)));
+                        leaving.add(new RouteChange.TopicsReplaced(new BrokerName("b"), bucket, PackedBucket.EMPTY)));
         leaving.add(new RouteChange.GroupRemoved(
                 ((RouteChange.GroupPut) Rows.group("b")).group().name()));
 

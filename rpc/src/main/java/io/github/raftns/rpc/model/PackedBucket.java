@@ -14,13 +14,14 @@ import java.util.zip.CRC32C;
 
 /**
  * Holds the topics of one bucket of a {@link TopicSet} in one byte array, ordered by {@linkplain #hash hash} and then
- * by name. Equal topics give equal bytes, so chunks are compared, logged and stored without being decoded. Immutable.
+ * by name. Equal topics give equal bytes, so packed buckets are compared, logged and stored without being decoded.
+ * Immutable.
  */
-public final class TopicChunk {
+public final class PackedBucket {
     /** The number of buckets. It is part of the stored format, like {@link #hash}. */
     public static final int BUCKETS = 128;
 
-    public static final TopicChunk EMPTY = new TopicChunk(new byte[0], new int[0], new int[0]);
+    public static final PackedBucket EMPTY = new PackedBucket(new byte[0], new int[0], new int[0]);
 
     private static final int BUCKET_SHIFT = Integer.numberOfLeadingZeros(BUCKETS - 1);
 
@@ -31,7 +32,7 @@ public final class TopicChunk {
     private final int[] hashes;
     private final int[] ends; // the offset behind each record
 
-    private TopicChunk(byte[] records, int[] hashes, int[] ends) {
+    private PackedBucket(byte[] records, int[] hashes, int[] ends) {
         this.records = records;
         this.hashes = hashes;
         this.ends = ends;
@@ -42,19 +43,19 @@ public final class TopicChunk {
      *
      * @throws IllegalArgumentException unless the bytes are one or more valid topics of one bucket, in order
      */
-    public static TopicChunk parse(byte[] records) {
+    public static PackedBucket parse(byte[] records) {
         Builder builder = new Builder(records.length);
         do {
             builder.addChecked(records);
         } while (builder.length < records.length);
-        TopicChunk chunk = builder.build();
-        for (int index = 1; index < chunk.size(); index++) {
-            if (!chunk.followsItsPredecessor(index)) {
+        PackedBucket packed = builder.build();
+        for (int index = 1; index < packed.size(); index++) {
+            if (!packed.followsItsPredecessor(index)) {
                 throw new IllegalArgumentException(
-                        "topic " + chunk.topicAt(index).name() + " is out of order in its chunk");
+                        "topic " + packed.topicAt(index).name() + " is out of order in its packed bucket");
             }
         }
-        return chunk;
+        return packed;
     }
 
     private boolean followsItsPredecessor(int index) {
@@ -85,7 +86,7 @@ public final class TopicChunk {
         return hash * GOLDEN_RATIO;
     }
 
-    /** Returns the bucket of a chunk that is not empty. */
+    /** Returns the bucket of a packed bucket that is not empty. */
     public int bucket() {
         return bucketOf(hashes[0]);
     }
@@ -116,7 +117,7 @@ public final class TopicChunk {
         try {
             return TopicRecord.read(CodedInputStream.newInstance(records, start(index), ends[index] - start(index)));
         } catch (IOException impossible) {
-            throw new UncheckedIOException("every record was checked when the chunk was made", impossible);
+            throw new UncheckedIOException("every record was checked when the packed bucket was made", impossible);
         }
     }
 
@@ -138,20 +139,20 @@ public final class TopicChunk {
         return index < 0 ? null : topicAt(index);
     }
 
-    /** Returns whether this chunk has a topic of the name that another chunk has at an index. */
-    public boolean hasNameOf(TopicChunk other, int index) {
+    /** Returns whether this packed bucket has a topic of the name that another packed bucket has at an index. */
+    public boolean hasNameOf(PackedBucket other, int index) {
         return find(other, index) >= 0;
     }
 
     /** Returns the topics that would change the known ones: those that are new, or have other values. */
-    public TopicChunk differenceFrom(TopicChunk known) {
+    public PackedBucket differenceFrom(PackedBucket known) {
         if (equals(known)) {
             return EMPTY;
         }
         return known.isEmpty() ? this : filter(index -> changes(index, known));
     }
 
-    private boolean changes(int index, TopicChunk known) {
+    private boolean changes(int index, PackedBucket known) {
         int at = known.find(this, index);
         if (at < 0) {
             return true;
@@ -162,7 +163,7 @@ public final class TopicChunk {
     }
 
     /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
-    public TopicChunk over(TopicChunk known) {
+    public PackedBucket over(PackedBucket known) {
         if (isEmpty() || known.isEmpty()) {
             return isEmpty() ? known : this;
         }
@@ -176,8 +177,8 @@ public final class TopicChunk {
             if (at < 0 || isSame(index, known, at)) {
                 merged.add(this, index);
             } else {
-                TopicChunk one =
-                        TopicSet.of(topicAt(index).over(known.topicAt(at))).chunk(bucket());
+                PackedBucket one =
+                        TopicSet.of(topicAt(index).over(known.topicAt(at))).packed(bucket());
                 merged.add(isPinned(index) ? one.pinned() : one, 0);
             }
             next = Math.max(next, at + 1);
@@ -188,27 +189,27 @@ public final class TopicChunk {
         return merged.build();
     }
 
-    /** Returns the topics whose names the other chunk lacks. */
-    public TopicChunk missingFrom(TopicChunk other) {
+    /** Returns the topics whose names the other packed bucket lacks. */
+    public PackedBucket missingFrom(PackedBucket other) {
         if (equals(other)) {
             return EMPTY;
         }
         return other.isEmpty() ? this : filter(index -> !other.hasNameOf(this, index));
     }
 
-    public TopicChunk without(Set<TopicName> names) {
+    public PackedBucket without(Set<TopicName> names) {
         return filter(index -> !names.contains(topicAt(index).name()));
     }
 
-    TopicChunk pinned() {
+    PackedBucket pinned() {
         byte[] copy = records.clone();
         for (int index = 0; index < size(); index++) {
             TopicRecord.setFlag(copy, start(index), TopicRecord.PINNED);
         }
-        return new TopicChunk(copy, hashes, ends);
+        return new PackedBucket(copy, hashes, ends);
     }
 
-    TopicChunk withoutPinned() {
+    PackedBucket withoutPinned() {
         return filter(index -> !isPinned(index));
     }
 
@@ -216,7 +217,7 @@ public final class TopicChunk {
         return TopicRecord.hasFlag(records, start(index), TopicRecord.PINNED);
     }
 
-    private TopicChunk filter(IntPredicate keep) {
+    private PackedBucket filter(IntPredicate keep) {
         Builder kept = new Builder(bytes());
         for (int index = 0; index < size(); index++) {
             if (keep.test(index)) {
@@ -226,8 +227,8 @@ public final class TopicChunk {
         return kept.size == size() ? this : kept.build();
     }
 
-    /** Searches for the name that another chunk has at an index. Equal records need not be decoded for that. */
-    private int find(TopicChunk other, int index) {
+    /** Searches for the name that another packed bucket has at an index. Equal records need not be decoded for that. */
+    private int find(PackedBucket other, int index) {
         return search(
                 other.hashes[index],
                 at -> isSame(at, other, index)
@@ -253,7 +254,7 @@ public final class TopicChunk {
         return -low - 1;
     }
 
-    private boolean isSame(int index, TopicChunk other, int otherIndex) {
+    private boolean isSame(int index, PackedBucket other, int otherIndex) {
         return Arrays.equals(
                 records, start(index), ends[index], other.records, other.start(otherIndex), other.ends[otherIndex]);
     }
@@ -264,7 +265,7 @@ public final class TopicChunk {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof TopicChunk that && Arrays.equals(records, that.records);
+        return other instanceof PackedBucket that && Arrays.equals(records, that.records);
     }
 
     @Override
@@ -280,7 +281,7 @@ public final class TopicChunk {
         return stream().toList().toString();
     }
 
-    /** Appends records, which must come in the order of a chunk. */
+    /** Appends records, which must come in the order of a packed bucket. */
     static final class Builder {
         private static final int USUAL_RECORD_BYTES = 16;
 
@@ -311,11 +312,11 @@ public final class TopicChunk {
                 TopicName name = TopicRecord.read(in).name();
                 add(hash(name), source, start, start + in.getTotalBytesRead());
             } catch (IOException malformed) {
-                throw new IllegalArgumentException("a chunk of topics is cut off or is not UTF-8", malformed);
+                throw new IllegalArgumentException("a packed bucket of topics is cut off or is not UTF-8", malformed);
             }
         }
 
-        void add(TopicChunk source, int index) {
+        void add(PackedBucket source, int index) {
             add(source.hashes[index], source.records, source.start(index), source.ends[index]);
         }
 
@@ -333,11 +334,11 @@ public final class TopicChunk {
             ends[size++] = length;
         }
 
-        TopicChunk build() {
+        PackedBucket build() {
             if (size == 0) {
                 return EMPTY;
             }
-            return new TopicChunk(
+            return new PackedBucket(
                     length == records.length ? records : Arrays.copyOf(records, length),
                     Arrays.copyOf(hashes, size),
                     Arrays.copyOf(ends, size));

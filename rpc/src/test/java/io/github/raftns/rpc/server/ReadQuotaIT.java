@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shares one event loop between a connection with many slow requests and another with a single one. */
-class TurnsIT {
+class ReadQuotaIT {
     private static final int SLOW_REQUESTS = 150;
     private static final int OF_THE_OTHER = -1;
     private static final long WORK_NANOS = Duration.ofMillis(1).toNanos();
@@ -45,7 +45,7 @@ class TurnsIT {
             await().until(() -> server.connectionCount() == 2);
             try {
                 busy.send(IntStream.range(0, SLOW_REQUESTS)
-                        .mapToObj(TurnsIT::lookup)
+                        .mapToObj(ReadQuotaIT::lookup)
                         .toArray(RawFrame[]::new));
                 await().until(() -> !handled.isEmpty());
                 other.send(lookup(OF_THE_OTHER));
@@ -58,7 +58,7 @@ class TurnsIT {
                 assertThat(busy.read().opaque()).isEqualTo(opaque);
             }
             assertThat(handled.indexOf(OF_THE_OTHER)).isLessThan(SLOW_REQUESTS / 2);
-            assertThat(loops.turnsOf(loops.threads().get(1)).ended()).isGreaterThan(SLOW_REQUESTS / 8);
+            assertThat(loops.quotaOf(loops.threads().get(1)).ended()).isGreaterThan(SLOW_REQUESTS / 8);
         }
     }
 

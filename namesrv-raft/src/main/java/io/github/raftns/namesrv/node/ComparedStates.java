@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * node's rows and view and compare them with other nodes'. It keeps a store snapshot and a view for at most four such
  * entries, each for one minute. The apply thread adds states, a timer drops them, and workers recompute.
  */
-final class MarkedStates implements StateAudit, AutoCloseable {
+final class ComparedStates implements StateAudit, AutoCloseable {
     private static final int KEPT_MAX = 4;
     private static final Duration KEPT_FOR = Duration.ofMinutes(1);
     private static final int BUCKETS = 256;
@@ -36,7 +36,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
     private final Timers timers;
     private final TreeMap<Long, Marked> kept = new TreeMap<>(); // guarded by this
 
-    MarkedStates(DigestHistory history, Timers timers) {
+    ComparedStates(DigestHistory history, Timers timers) {
         this.history = history;
         this.timers = timers;
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p>{@link #onHello}, {@link #last} and {@link #whyCopy} may be called on any thread, the rest on the lifecycle's.
  */
-final class Surveyor {
+final class ReportCollector {
     /** More than any cluster has nodes; it bounds the memory that misdirected calls take. */
     private static final int CALLERS_MAX = 64;
 
@@ -33,24 +33,24 @@ final class Surveyor {
     private final PeerCalls calls;
     private final Set<HostPort> callers = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> whyCopy = Optional.empty();
-    private volatile Survey last; // null before the first round has ended
+    private volatile MemberReports last; // null before the first round has ended
 
-    Surveyor(LifecycleSettings settings, PeerCalls calls) {
+    ReportCollector(LifecycleSettings settings, PeerCalls calls) {
         this.settings = settings;
         this.calls = calls;
     }
 
-    /** Notes a {@link Hello}, and returns whether it tells something that the last survey did not. */
+    /** Notes a {@link Hello}, and returns whether it tells something that the last round did not. */
     boolean onHello(NodeReport self, NodeReport sender) {
         if (!isSameCluster(self, sender) || callers.size() >= CALLERS_MAX) {
             return false;
         }
         boolean first = callers.add(sender.node().raft());
-        Survey survey = last;
-        if (survey == null) {
+        MemberReports reports = last;
+        if (reports == null) {
             return true;
         }
-        return survey.others().stream()
+        return reports.others().stream()
                 .filter(known -> known.node().equals(sender.node()))
                 .findFirst()
                 .map(known -> differ(known, sender))
@@ -96,7 +96,7 @@ final class Surveyor {
         return addresses;
     }
 
-    Optional<Survey> last() {
+    Optional<MemberReports> last() {
         return Optional.ofNullable(last);
     }
 
@@ -105,8 +105,8 @@ final class Surveyor {
         return whyCopy;
     }
 
-    /** Turns the answers of a round into its survey. */
-    Survey conclude(NodeReport self, Map<HostPort, HelloReply> replies) {
+    /** Returns the reports of this cluster among the answers of a round. */
+    MemberReports conclude(NodeReport self, Map<HostPort, HelloReply> replies) {
         SortedMap<String, NodeReport> others = new TreeMap<>(); // one node may answer under several names
         List<HostPort> otherClusters = new ArrayList<>();
         replies.forEach((address, reply) -> {
@@ -121,7 +121,7 @@ final class Surveyor {
         List<NodeReport> all =
                 Stream.concat(Stream.of(self), others.values().stream()).toList();
         whyCopy = whyCopy.or(() -> CopyRules.whySelfIsCopy(self, all, settings.listed()));
-        last = new Survey(
+        last = new MemberReports(
                 self,
                 others.values().stream()
                         .filter(other -> !CopyRules.isCopy(other, self, all))

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.state.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
@@ -19,29 +19,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ChunkFilterTest {
+class PackedBucketFilterTest {
     /** The hashes of the upper buckets are negative. */
     @ParameterizedTest
     @ValueSource(ints = {0, 63, 64, 127})
     void theFilterNamesExactlyTheSlotsOfTheChunksThatHaveATopic(int bucket) {
         List<TopicName> names = namesOf(bucket);
         Random random = new Random(bucket);
-        List<TopicChunk> chunks = new ArrayList<>();
-        ChunkFilter filter = new ChunkFilter(chunks);
+        List<PackedBucket> packedBuckets = new ArrayList<>();
+        PackedBucketFilter filter = new PackedBucketFilter(packedBuckets);
 
         for (int step = 0; step < 100; step++) {
-            TopicChunk added = someOf(names, random);
-            chunks.add(added);
+            PackedBucket added = someOf(names, random);
+            packedBuckets.add(added);
             if (!filter.tryAdd(added)) {
-                filter = new ChunkFilter(chunks);
+                filter = new PackedBucketFilter(packedBuckets);
             }
 
             for (TopicName name : names) {
-                long slots = chunks.stream()
-                        .filter(chunk -> chunk.get(name) != null)
-                        .mapToLong(ChunkFilter::slotOf)
+                long slots = packedBuckets.stream()
+                        .filter(packed -> packed.get(name) != null)
+                        .mapToLong(PackedBucketFilter::slotOf)
                         .reduce(0, (some, other) -> some | other);
-                assertThat(filter.slotsFor(TopicChunk.hash(name))).isEqualTo(slots);
+                assertThat(filter.slotsFor(PackedBucket.hash(name))).isEqualTo(slots);
             }
         }
     }
@@ -50,7 +50,7 @@ class ChunkFilterTest {
     void aBucketIsNotChangedByTheSuccessorsThatShareItsFilter() {
         List<TopicName> names = namesOf(0);
         BrokerName first = new BrokerName("first");
-        TopicChunk own = chunkOf(names.subList(0, 10));
+        PackedBucket own = chunkOf(names.subList(0, 10));
         TopicBucket bucket = new TopicBucket().with(first, own);
 
         TopicBucket successor = bucket.with(new BrokerName("second"), chunkOf(names.subList(8, 12)))
@@ -66,18 +66,18 @@ class ChunkFilterTest {
     void aBucketHasExactlyTheTopicsOfItsChunksWhileTheyComeAndGo() {
         List<TopicName> names = namesOf(0);
         Random random = new Random(1);
-        Map<BrokerName, TopicChunk> chunks = new HashMap<>();
+        Map<BrokerName, PackedBucket> packedBuckets = new HashMap<>();
         TopicBucket bucket = new TopicBucket();
         for (int step = 0; step < 500; step++) {
             BrokerName broker = new BrokerName("b" + random.nextInt(20));
-            TopicChunk former = chunks.remove(broker);
+            PackedBucket former = packedBuckets.remove(broker);
             if (former == null) {
-                chunks.put(broker, someOf(names, random));
+                packedBuckets.put(broker, someOf(names, random));
             }
-            bucket = former == null ? bucket.with(broker, chunks.get(broker)) : bucket.without(broker, former);
+            bucket = former == null ? bucket.with(broker, packedBuckets.get(broker)) : bucket.without(broker, former);
             for (TopicName name : names) {
                 assertThat(bucket.has(name, any -> true))
-                        .isEqualTo(chunks.values().stream().anyMatch(chunk -> chunk.get(name) != null));
+                        .isEqualTo(packedBuckets.values().stream().anyMatch(packed -> packed.get(name) != null));
             }
         }
     }
@@ -85,19 +85,19 @@ class ChunkFilterTest {
     private static List<TopicName> namesOf(int bucket) {
         return IntStream.range(0, 20_000)
                 .mapToObj(number -> new TopicName("t" + number))
-                .filter(name -> TopicChunk.bucketOf(name) == bucket)
+                .filter(name -> PackedBucket.bucketOf(name) == bucket)
                 .toList();
     }
 
-    private static TopicChunk someOf(List<TopicName> names, Random random) {
+    private static PackedBucket someOf(List<TopicName> names, Random random) {
         return chunkOf(
                 random.ints(5, 0, names.size()).distinct().mapToObj(names::get).toList());
     }
 
-    private static TopicChunk chunkOf(List<TopicName> names) {
+    private static PackedBucket chunkOf(List<TopicName> names) {
         List<ReportedTopic> topics = names.stream()
                 .map(name -> ReportedTopic.of(new TopicConfig(name, 8, 8, Permission.of(6), 0)))
                 .toList();
-        return TopicSet.of(topics).chunks().get(0);
+        return TopicSet.of(topics).packedBuckets().get(0);
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Times and counts the turns that one event loop gives to its connections. In a turn, the loop handles the frames of
  * one connection. A turn is bounded by time and not by frames, because a listing costs as much as hundreds of lookups.
  */
-public final class Turns {
+public final class ReadQuota {
     static final Duration TURN = Duration.ofMillis(1);
 
     /** The clock is read only once in this many frames, so that it does not slow lookups down. */
@@ -19,13 +19,13 @@ public final class Turns {
     private final MonotonicClock clock;
     private final AtomicLong ended = new AtomicLong();
 
-    Turns(MonotonicClock clock) {
+    ReadQuota(MonotonicClock clock) {
         this.clock = clock;
     }
 
     /** Returns turns that last as long as there are frames. */
-    static Turns unbounded() {
-        return new Turns(() -> 0);
+    static ReadQuota unbounded() {
+        return new ReadQuota(() -> 0);
     }
 
     /** Returns how many turns have ended. It rises while the loop is busy, but not while it is stuck. Any thread. */

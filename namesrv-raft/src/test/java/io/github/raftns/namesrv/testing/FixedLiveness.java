@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Fakes a leader's liveness that confirms every registration. Stateless. */
-public final class StandingLiveness implements LeaderLiveness {
+public final class FixedLiveness implements LeaderLiveness {
     @Override
     public HeartbeatReportResult handleReport(HeartbeatReport report) {
         return new HeartbeatReportResult(true, new Term(1), new LogIndex(77));

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param nonMembers the given addresses that did not answer and that no node lists as a member's. Such an address is
  *     either wrong or an alias of a member
  */
-public record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMembers) {
+public record ClusterStatus(List<Present> present, List<Absent> absent, List<Absent> nonMembers) {
     /** Sorts ids by length first, so that node 2 comes before node 10. */
     public static final Comparator<String> BY_ID =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
@@ -88,16 +88,17 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
         }
     }
 
-    public static Survey take(Nodes nodes, List<HostPort> addresses) {
+    public static ClusterStatus take(Nodes nodes, List<HostPort> addresses) {
         return take(addresses, asked -> nodes.askAll(asked, NodeConnection::status));
     }
 
-    /** Takes a survey in which the leader's status also lists the problems of failover groups. */
-    public static Survey takeWithGroups(Nodes nodes, List<HostPort> addresses) {
+    /** Also asks the leader for the problems of failover groups. */
+    public static ClusterStatus takeWithGroups(Nodes nodes, List<HostPort> addresses) {
         return take(addresses, asked -> nodes.askAll(asked, NodeConnection::statusWithGroups));
     }
 
-    private static Survey take(List<HostPort> addresses, Function<List<HostPort>, List<Answer<NodeStatus>>> ask) {
+    private static ClusterStatus take(
+            List<HostPort> addresses, Function<List<HostPort>, List<Answer<NodeStatus>>> ask) {
         Map<String, Present> present = new LinkedHashMap<>();
         Map<String, NodeFailure> problems = new LinkedHashMap<>();
         collect(ask.apply(addresses), present, problems);
@@ -126,7 +127,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
             (missing.containsKey(address) || present.isEmpty() ? absent : nonMembers).add(silent);
         });
         absent.sort(Comparator.comparing(Absent::id, BY_ID).thenComparing(Absent::address));
-        return new Survey(List.copyOf(answered), List.copyOf(absent), List.copyOf(nonMembers));
+        return new ClusterStatus(List.copyOf(answered), List.copyOf(absent), List.copyOf(nonMembers));
     }
 
     /** Returns the ids, by address, of the members that others list but that did not answer. */

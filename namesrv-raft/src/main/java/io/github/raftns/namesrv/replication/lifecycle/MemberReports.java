@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param others the nodes of this cluster that answered, sorted by id; two processes may share an id
  * @param otherClusters the addresses at which a node of another cluster answered
  */
-record Survey(NodeReport self, List<NodeReport> others, List<HostPort> otherClusters) {
+record MemberReports(NodeReport self, List<NodeReport> others, List<HostPort> otherClusters) {
     Stream<NodeReport> all() {
         return Stream.concat(Stream.of(self), others.stream());
     }
