@@ -13,7 +13,7 @@ final class AdminReplies {
     static AdminReply reply(FakeCluster cluster, AdminResult result, String message) {
         ClusterSummary.Builder summary = ClusterSummary.newBuilder()
                 .setClusterId("orders")
-                .setHistoryId("cluster-a")
+                .setHistoryId("h1")
                 .setLeaderId("1")
                 .setFeatureLevel(1)
                 .setSupportedFeatureLevel(1)

@@ -34,6 +34,7 @@ class NsFailoverIT {
 
     @Test
     void aGroupsProblemFailsTheStatusUnlessOnlyTheNodesAreJudged() {
+        controllerPorts(9926, 9927, 9928);
         FakeNode leader = cluster.node(1);
         leader.status = leader.status.toBuilder()
                 .addGroupProblems("a has no live master.")
