@@ -140,10 +140,10 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
     }
 
     /**
-     * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#UNREGISTER_TIMEOUT}. Then it
-     * fails the calls in flight, which takes up to a second. Listeners and callbacks on the client's threads get up to
-     * another second to finish, and are then interrupted. They may call this method themselves, unless their executor
-     * is {@code Runnable::run}.
+     * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#UNREGISTER_TIMEOUT}.
+     * Then it fails the calls in flight, which takes up to a second. Listeners and callbacks on the client's threads
+     * get up to another second to finish, and are then interrupted. They may call this method themselves, unless their
+     * executor is {@code Runnable::run}.
      */
     @Override
     public void close() {

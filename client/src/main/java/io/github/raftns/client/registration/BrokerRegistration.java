@@ -222,7 +222,7 @@ public final class BrokerRegistration implements AutoCloseable {
         unregistered.thenRun(() -> executor.execute(task));
     }
 
-    /** Unregisters the broker and waits up to {@link #UNREGISTER_TIMEOUT}. It logs a warning if no node has confirmed that. */
+    /** Unregisters the broker and waits up to {@link #UNREGISTER_TIMEOUT}. It warns if no node has confirmed that. */
     @Override
     public void close() {
         startUnregistering(UNREGISTER_TIMEOUT);
