@@ -13,7 +13,6 @@ import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.e2e.it.SendClock;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.node.Ns;
-import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
@@ -153,7 +152,8 @@ final class SickBrokerE2E {
     @ParameterizedTest
     @ValueSource(strings = {"4.7.1", "5.5.1"})
     void consumersReadTheHealthyBrokerWithoutDelayThroughAFence(String client) throws Exception {
- List<String> topics = List.of(servers.newTopic(servers.a(), servers.b()), servers.newTopic(servers.a(), servers.b()));
+        List<String> topics =
+                List.of(servers.newTopic(servers.a(), servers.b()), servers.newTopic(servers.a(), servers.b()));
         servers.cluster().nameUnorderedTopics(topics.toArray(String[]::new));
         ApplicationSpec spec = ApplicationSpec.of(client, servers.cluster().nameServers())
                 .withAgent()

@@ -10,7 +10,6 @@ import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;

@@ -1,25 +1,17 @@
 package io.github.raftns.e2e.compat;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.testing.ZippedDirectory;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
-import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.testing.ZippedDirectory;
 import io.github.raftns.store.Disk;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -28,13 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades the recorded cluster of format 1, and kills it in the middle of the migration. */
 @Tag(Group.COMPAT)
@@ -69,11 +62,10 @@ final class FormatOneUpgradeE2E {
         try (Stream<Path> files = Files.walk(recorded)) {
             assertThat(files.filter(file -> Files.isRegularFile(file) && !file.endsWith("LOCK")))
                     .isNotEmpty()
-                    .allSatisfy(file -> assertThat(kept.resolve(recorded.relativize(file)))
-                            .hasSameBinaryContentAs(file));
+                    .allSatisfy(file ->
+                            assertThat(kept.resolve(recorded.relativize(file))).hasSameBinaryContentAs(file));
         }
     }
-
 
     /** Starts the new release three times, and kills all nodes as soon as their directories show another step. */
     private static void killDuringMigration(RaftnsCluster cluster) throws InterruptedException {
@@ -117,6 +109,4 @@ final class FormatOneUpgradeE2E {
                 .hasSize(1);
         return found.get(0);
     }
-
-
 }

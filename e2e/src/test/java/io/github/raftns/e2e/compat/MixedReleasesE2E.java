@@ -8,7 +8,6 @@ import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.comparison.NameServers;
-import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.FormerRelease;
@@ -84,7 +83,6 @@ final class MixedReleasesE2E {
         Lifecycle.verifyDeep(lab, cluster);
         assertThat(nodes).flatMap(Lifecycle::setAside).isEmpty();
     }
-
 
     private void startFormerRelease() throws InterruptedException {
         servers = NameServerSpec.raftns()

@@ -1,42 +1,31 @@
 package io.github.raftns.e2e.compat;
-import io.github.raftns.lab.node.Ns;
-import io.github.raftns.lab.process.ChildProcess;
+
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.bench.scenario.LiveBrokers;
+
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.lab.traffic.RawResponse;
-import io.github.raftns.store.Disk;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.testkit.Group;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.ConnectException;
+import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.github.raftns.namesrv.state.cluster.Membership;
-import java.net.ConnectException;
-import java.net.Socket;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -123,7 +112,8 @@ final class OldDataUpgradeE2E {
             return node.meters().appliedIndex() >= committed;
         });
         assertThat(node.isReady()).isFalse();
-        assertThatThrownBy(() -> new Socket(node.address().host(), node.address().port()).close())
+        assertThatThrownBy(
+                        () -> new Socket(node.address().host(), node.address().port()).close())
                 .isInstanceOf(ConnectException.class);
     }
 

@@ -1,37 +1,19 @@
 package io.github.raftns.e2e.compat;
-import io.github.raftns.client.api.Freshness;
+
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.bench.scenario.LiveBrokers;
+
 import io.github.raftns.client.NameServerClient;
+import io.github.raftns.client.api.Freshness;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
-import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.lab.traffic.RawResponse;
-import io.github.raftns.store.Disk;
-import io.github.raftns.testkit.Group;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import io.github.raftns.namesrv.testing.ZippedDirectory;
+import java.io.IOException;
+import java.util.Map;
 
 /** Runs three nodes on the data directories that a release recorded. The README in {@code format-1} lists their state. */
 final class RecordedCluster {
@@ -57,7 +39,8 @@ final class RecordedCluster {
 
     static void assertServed(RaftnsCluster cluster) throws IOException {
         for (RaftnsNode node : cluster.nodes()) {
-            try (NameServerClient client = NameServerClient.connect(node.address().toString())) {
+            try (NameServerClient client =
+                    NameServerClient.connect(node.address().toString())) {
                 assertThat(client.with(Freshness.linearizable()).kv("golden").value())
                         .hasSize(ITEMS)
                         .containsEntry("changed", "after")

@@ -18,7 +18,6 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -97,7 +96,6 @@ final class RollingUpgradeE2E {
         rollTo(TestJvm.classPath());
         assertThat(releases()).doesNotContain(FORMER.version());
 
-        
         writer.kill();
         assertThat(producer.failedSends()).isEmpty();
         assertThat(writer.failures()).isEmpty();
@@ -116,7 +114,6 @@ final class RollingUpgradeE2E {
         assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
                 .contains("feature level: " + Membership.NEWEST_FEATURE_LEVEL, "finalizing is not due");
     }
-
 
     private void rollTo(String classPath) throws IOException, InterruptedException {
         RaftnsNode last = cluster.nodes().get(2);

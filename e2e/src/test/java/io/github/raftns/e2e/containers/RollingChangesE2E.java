@@ -44,7 +44,8 @@ final class RollingChangesE2E {
 
         runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
 
-        assertThat(nodes.ns("upgrade status")).doesNotContain(FormerRelease.latest().version());
+        assertThat(nodes.ns("upgrade status"))
+                .doesNotContain(FormerRelease.latest().version());
         nodes.write();
 
         runWithQuorum("helm rollback raftns -n mq --wait");

@@ -151,7 +151,8 @@ final class OuterFaultsE2E {
 
     @Test
     void mappingsThatWereStoredUnderTheFormerReleaseServeFromTheFirstUpgradedNodeOn() throws Exception {
-        startNodes(3, Map.of("raft.snapshotInterval", "3s"), FormerRelease.latest().nodeClassPath());
+        startNodes(
+                3, Map.of("raft.snapshotInterval", "3s"), FormerRelease.latest().nodeClassPath());
         StockBroker b = startTwoBrokersAndPublishTheFirst();
         HostPort outerOfB = outside.publish(b);
         cluster.awaitSnapshots(AgentScenario.TIMEOUT);

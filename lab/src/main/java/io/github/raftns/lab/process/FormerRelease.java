@@ -17,12 +17,12 @@ public enum FormerRelease {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     private final String version;
-    
+
     private final String commit;
 
-    FormerRelease(String version,  String commit) {
+    FormerRelease(String version, String commit) {
         this.version = version;
-        
+
         this.commit = commit;
     }
 
@@ -34,7 +34,6 @@ public enum FormerRelease {
     public String version() {
         return version;
     }
-
 
     /** Returns the class path of its node. */
     public String nodeClassPath() throws InterruptedException {

@@ -466,7 +466,7 @@ public final class Cluster implements AutoCloseable {
 
     /** All nodes hold the same: digests, rows and views, counted anew at a mark in the log. */
     void verify() {
-        long mark = ask(leader(), NodeConnection::mark).getIndex();
+        long mark = ask(leader(), NodeConnection::logComparisonEntry).getIndex();
         List<RecountReply> recounts = new ArrayList<>();
         for (int node : numbers()) {
             recounts.add(await(PATIENCE)
