@@ -81,7 +81,7 @@ public final class BrokerRegistration implements AutoCloseable {
     private final BrokerKey broker;
     private final String name;
     private final StatusNotifier<RegistrationStatus> notifier;
-    private final CompletableFuture<UnregisterResult> unregistered = new CompletableFuture<>();
+    private final CompletableFuture<Farewell> unregistered = new CompletableFuture<>();
     private final Timers.Timer poller;
 
     /** A fault that stays is logged once, not four times a second. */
@@ -94,7 +94,7 @@ public final class BrokerRegistration implements AutoCloseable {
     private Phase phase = Phase.REGISTERING;
     private long leaveUntilNanos;
     private long nextUnregisterNanos;
-    private volatile UnregisterResult outcome; // null before the end; written under the lock, once
+    private volatile Farewell outcome; // null before the end; written under the lock, once
     private RegistrationStatus announced;
 
     private BrokerRegistration(
@@ -174,7 +174,7 @@ public final class BrokerRegistration implements AutoCloseable {
      * @param within the time after which the registration ends, confirmed or not
      * @return whether the cluster has confirmed it; of several calls the first one counts
      */
-    public CompletableFuture<UnregisterResult> leave(Duration within) {
+    public CompletableFuture<Farewell> leave(Duration within) {
         startUnregistering(within);
         return CallbackDispatcher.on(ports.callbacks(), unregistered);
     }
@@ -227,9 +227,9 @@ public final class BrokerRegistration implements AutoCloseable {
     public void close() {
         startUnregistering(UNREGISTER_TIMEOUT);
         try {
-            UnregisterResult how =
+            Farewell how =
                     unregistered.get(UNREGISTER_TIMEOUT.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-            if (how == UnregisterResult.MAYBE_UNHEARD) {
+            if (how == Farewell.MAYBE_UNHEARD) {
                 LOG.warn("event=broker-left broker={} farewell={}", Printable.field(name), how);
             }
         } catch (InterruptedException interrupted) {
@@ -262,7 +262,7 @@ public final class BrokerRegistration implements AutoCloseable {
             return Optional.empty();
         }
         if (phase == Phase.LEAVING && now - leaveUntilNanos >= 0) {
-            end(UnregisterResult.MAYBE_UNHEARD);
+            end(Farewell.MAYBE_UNHEARD);
             return Optional.empty();
         }
         if (inFlight != null) {
@@ -283,7 +283,7 @@ public final class BrokerRegistration implements AutoCloseable {
         }
         Optional<RegistrationScheduler.Step> unregister = scheduler.unregister(Duration.ofNanos(leaveUntilNanos - now));
         if (unregister.isEmpty()) {
-            end(UnregisterResult.HEARD); // no registration can have reached a node
+            end(Farewell.HEARD); // no registration can have reached a node
         }
         return unregister;
     }
@@ -322,7 +322,7 @@ public final class BrokerRegistration implements AutoCloseable {
             if (request.step.kind() != RegistrationScheduler.Kind.UNREGISTER) {
                 scheduler.answered(request.step, reply, now);
             } else if (reply.isSuccess() || reply.code() == ResponseCode.UNKNOWN_EPOCH) {
-                end(UnregisterResult.HEARD);
+                end(Farewell.HEARD);
             } else {
                 nextUnregisterNanos = now + POLL_INTERVAL.toNanos();
             }
@@ -339,15 +339,15 @@ public final class BrokerRegistration implements AutoCloseable {
         if (phase == Phase.LEAVING
                 && reason instanceof NameServerException known
                 && known.reason() == NameServerException.Reason.CLOSED) {
-            end(UnregisterResult.MAYBE_UNHEARD);
+            end(Farewell.MAYBE_UNHEARD);
         }
     }
 
     /** The caller holds the lock. */
-    private void end(UnregisterResult how) {
+    private void end(Farewell how) {
         phase = Phase.LEFT;
         outcome = how;
-        if (how == UnregisterResult.HEARD) {
+        if (how == Farewell.HEARD) {
             scheduler.left();
         }
     }

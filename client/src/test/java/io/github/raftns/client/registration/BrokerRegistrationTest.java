@@ -355,7 +355,7 @@ class BrokerRegistrationTest {
         assertThat(calls).extracting(Call::code).containsExactly(RequestCode.UNREGISTER_BROKER);
         assertThat(calls.get(0).fields()).containsEntry(ExtensionFields.EPOCH, "1");
         assertThat(cluster.epoch).isZero();
-        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(heard).last().extracting(RegistrationStatus::phase).isEqualTo(Phase.LEFT);
         assertThat(registration.status().epoch()).isEqualTo(Epoch.NONE);
         assertThat(time.pending()).as("periodic tasks").isZero();
@@ -367,11 +367,11 @@ class BrokerRegistrationTest {
         BrokerRegistration registration = begin(topic("a", 4));
         cluster.fault = call -> new CompletableFuture<>();
         CompletableFuture<Void> update = registration.update(List.of(topic("b", 4)));
-        CompletableFuture<UnregisterResult> unregistered = registration.leave(Duration.ofSeconds(2));
+        CompletableFuture<Farewell> unregistered = registration.leave(Duration.ofSeconds(2));
         time.advance(Duration.ofMillis(1_900));
         assertThat(unregistered).isNotDone();
         time.advance(Duration.ofMillis(200));
-        assertThat(unregistered).isCompletedWithValue(UnregisterResult.MAYBE_UNHEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
         assertThat(update).isCompletedExceptionally();
         cluster.takeCalls();
         time.advance(Duration.ofMinutes(1));
@@ -382,11 +382,11 @@ class BrokerRegistrationTest {
     void unregisterIsRetriedWhileThereIsTime() {
         BrokerRegistration registration = begin();
         cluster.fault = call -> CompletableFuture.failedFuture(new IllegalStateException());
-        CompletableFuture<UnregisterResult> unregistered = registration.leave(HEARTBEAT);
+        CompletableFuture<Farewell> unregistered = registration.leave(HEARTBEAT);
         time.advance(Duration.ofSeconds(1));
         cluster.fault = null;
         time.advance(Duration.ofSeconds(1));
-        assertThat(unregistered).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
@@ -401,11 +401,11 @@ class BrokerRegistrationTest {
         };
         registration.update(List.of(topic("a", 8)));
         cluster.takeCalls();
-        CompletableFuture<UnregisterResult> unregistered = registration.leave(HEARTBEAT);
+        CompletableFuture<Farewell> unregistered = registration.leave(HEARTBEAT);
         assertThat(cluster.takeCalls()).isEmpty();
         cluster.fault = null;
         pending.get(0).run();
-        assertThat(unregistered).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
@@ -419,7 +419,7 @@ class BrokerRegistrationTest {
         BrokerRegistration registration = begin();
         assertThat(cluster.epoch).isPositive();
         cluster.fault = null;
-        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
@@ -429,7 +429,7 @@ class BrokerRegistrationTest {
                 new NameServerException(Reason.OVERLOADED, "nothing was sent", false, List.of()));
         BrokerRegistration registration = begin();
         cluster.takeCalls();
-        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.takeCalls()).isEmpty();
     }
 
@@ -438,7 +438,7 @@ class BrokerRegistrationTest {
         BrokerRegistration registration = begin();
         cluster.fault = call ->
                 CompletableFuture.failedFuture(new NameServerException(Reason.CLOSED, "closed", false, List.of()));
-        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(UnregisterResult.MAYBE_UNHEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
     }
 
     private static ReportedTopic topic(String name, int queues) {

@@ -80,7 +80,7 @@ class LongOutageTest {
             hung.silent = false;
         }
         assertThat(registrar.epoch).isOne();
-        assertThat(registration.leave(Duration.ofSeconds(5))).isCompletedWithValue(UnregisterResult.HEARD);
+        assertThat(registration.leave(Duration.ofSeconds(5))).isCompletedWithValue(Farewell.HEARD);
     }
 
     private void dns(boolean works) {

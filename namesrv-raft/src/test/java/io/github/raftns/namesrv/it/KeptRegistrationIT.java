@@ -13,7 +13,7 @@ import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.client.registration.BrokerRegistration;
 import io.github.raftns.client.registration.RegistrationStatus;
-import io.github.raftns.client.registration.UnregisterResult;
+import io.github.raftns.client.registration.Farewell;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RequestAnswerer;
 import io.github.raftns.rpc.client.RpcClient;
@@ -101,7 +101,7 @@ class KeptRegistrationIT {
             cluster.route("Third");
             assertThat(rows(cluster)).extracting(BrokerRow::getEpoch).containsExactly(epoch.index());
 
-            assertThat(registration.leave(Cluster.PATIENCE).join()).isEqualTo(UnregisterResult.HEARD);
+            assertThat(registration.leave(Cluster.PATIENCE).join()).isEqualTo(Farewell.HEARD);
             assertThat(rows(cluster)).isEmpty();
             cluster.healAndVerify();
         }

@@ -77,7 +77,7 @@ final class DigestCheck {
             return verify;
         }
         String difference = other.version().equals(self.version())
-                ? (other.build().isEmpty() ? "an unknown build" : "build " + other.build()) + " and not " + self.build()
+                ? "build " + other.build() + " and not " + self.build()
                 : "release " + other.version() + " and not " + self.version();
         return ", which runs " + difference + "; do not go on with the upgrade" + verify;
     }

@@ -17,7 +17,7 @@ import java.util.UUID;
  *
  * @param clusterId empty while a single node has neither a configured id nor one on disk
  * @param node its id and the addresses that it announces
- * @param build tells builds of one version apart; empty if the node is older than 0.4.0
+ * @param build tells builds of one version apart
  * @param listed the sorted ids in its {@code raft.peers}
  * @param backup present if the directory is empty and a backup is configured: its checksum, or "" until it is verified
  * @param raft present while its runtime runs

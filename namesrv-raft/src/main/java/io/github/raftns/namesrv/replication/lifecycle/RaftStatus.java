@@ -19,15 +19,4 @@ public record RaftStatus(
         LogPosition lastLog,
         long appliedIndex,
         Membership membership,
-        LogPosition held) {
-    /** Creates a status without {@code held}, as release 0.2.0 reports it. */
-    public RaftStatus(
-            boolean leading,
-            long term,
-            RaftConfiguration configuration,
-            LogPosition lastLog,
-            long appliedIndex,
-            Membership membership) {
-        this(leading, term, configuration, lastLog, appliedIndex, membership, LogPosition.NONE);
-    }
-}
+        LogPosition held) {}

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>Only a member at its recorded address is trusted, since a copy of it elsewhere may have diverged.
  *
- * <p>Damage to the last entries before a power failure is found only in this way. Members of release 0.2.0 keep no such
- * entry.
+ * <p>Damage to the last entries before a power failure is found only in this way.
  */
 final class RollbackRules {
     private RollbackRules() {}

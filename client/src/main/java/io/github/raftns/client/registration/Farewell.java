@@ -1,7 +1,7 @@
 package io.github.raftns.client.registration;
 
 /** Says whether the cluster has confirmed that a broker was unregistered. */
-public enum UnregisterResult {
+public enum Farewell {
     /** Confirmed: the broker is in no route any more. */
     HEARD,
     /**
