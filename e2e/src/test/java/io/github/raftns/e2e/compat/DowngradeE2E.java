@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,12 +90,14 @@ final class DowngradeE2E {
         writeUntilTablesAreFlushedAndCompacted();
 
         // The former release must also apply entries of the present code, which the last node misses now.
-        RaftnsCluster upToDate = cluster.without(cluster.nodes().getLast());
-        upToDate.restartAll();
+        RaftnsNode lagging = cluster.nodes().getLast();
+        stop(List.of(lagging));
+        RaftnsCluster upToDate = cluster.without(lagging);
         upToDate.awaitReady(PATIENCE);
         FailoverStatus elected = writeEveryKindOfData(upToDate);
         Map<String, String> routes = routesAt(upToDate.awaitLeader(PATIENCE));
-        stop(upToDate);
+        stop(upToDate.nodes());
+        assertThat(nodesThatLackAKindOfTable()).isEmpty();
 
         plain.process().pause(); // or its next registration would make up for lost topics
         for (RaftnsNode node : cluster.nodes()) {
@@ -153,35 +156,41 @@ final class DowngradeE2E {
         cluster.nodes().forEach(node -> node.configure(Map.of("raft.snapshotInterval", DEFAULT_SNAPSHOTS)));
     }
 
-    /** Leaves all nodes stopped. */
+    /** A node that has both kinds of table keeps running, because its next start might compact the flushed ones. */
     private void writeUntilTablesAreFlushedAndCompacted() throws InterruptedException, RocksDBException {
-        stop(cluster);
-        // The equal writes of the first round reach a table at the second start.
-        for (int restarts = 0; restarts < 2 || !incompleteDatabases().isEmpty(); restarts++) {
-            assertThat(restarts)
-                    .as("the restarts, after which these lack a kind of table: %s", incompleteDatabases())
-                    .isLessThan(RESTARTS_MAX);
-            cluster.restartAll();
-            Lifecycle.awaitVoters(cluster);
-            writeItems(cluster, EQUAL_WRITES);
-            stop(cluster);
+        restartAndWrite(cluster.nodes());
+        List<RaftnsNode> due = cluster.nodes(); // their next start flushes these equal writes
+        for (int restarts = 0; !due.isEmpty(); restarts++) {
+            assertThat(restarts).as("restarts without both kinds of table").isLessThan(RESTARTS_MAX);
+            restartAndWrite(due);
+            due = nodesThatLackAKindOfTable();
         }
     }
 
-    /** Returns the tables of each database in which the present code has not both flushed one and compacted one. */
-    private List<List<Table>> incompleteDatabases() throws RocksDBException {
-        List<List<Table>> databases = new ArrayList<>();
+    private void restartAndWrite(List<RaftnsNode> nodes) throws InterruptedException {
+        stop(nodes);
+        nodes.forEach(node -> node.process().restart());
+        Lifecycle.awaitVoters(cluster);
+        writeItems(cluster, EQUAL_WRITES);
+    }
+
+    private List<RaftnsNode> nodesThatLackAKindOfTable() throws RocksDBException {
+        List<RaftnsNode> lacking = new ArrayList<>();
         for (RaftnsNode node : cluster.nodes()) {
-            databases.add(logTables(node));
-            databases.add(stateTables(node));
+            if (!hasBothKinds(logTables(node)) || !hasBothKinds(stateTables(node))) {
+                lacking.add(node);
+            }
         }
-        databases.removeIf(tables -> tables.stream()
-                        .filter(table -> !formerTables.contains(table.file()))
-                        .map(Table::compacted)
-                        .distinct()
-                        .count()
-                == 2);
-        return databases;
+        return lacking;
+    }
+
+    /** Returns whether the present code has flushed one of these tables, and written another by a compaction. */
+    private boolean hasBothKinds(List<Table> tables) {
+        return tables.stream()
+                .filter(table -> !formerTables.contains(table.file()))
+                .map(Table::compacted)
+                .collect(Collectors.toSet())
+                .equals(Set.of(true, false));
     }
 
     private FailoverStatus writeEveryKindOfData(RaftnsCluster running) throws InterruptedException {
@@ -263,9 +272,9 @@ final class DowngradeE2E {
                 .with("registerNameServerPeriod", "10000");
     }
 
-    private static void stop(RaftnsCluster running) throws InterruptedException {
-        running.nodes().forEach(node -> node.process().askToEnd());
-        for (RaftnsNode node : running.nodes()) {
+    private static void stop(List<RaftnsNode> nodes) throws InterruptedException {
+        nodes.forEach(node -> node.process().askToEnd());
+        for (RaftnsNode node : nodes) {
             node.process().awaitEnd(PATIENCE);
         }
     }
@@ -278,15 +287,16 @@ final class DowngradeE2E {
         return routes;
     }
 
-    private static List<Table> logTables(RaftnsNode stopped) throws RocksDBException {
-        return tables(stopped.dataDirectory().resolve("raft/log"), List.of("default"));
+    private static List<Table> logTables(RaftnsNode node) throws RocksDBException {
+        return tables(node.dataDirectory().resolve("raft/log"), List.of("default"));
     }
 
-    private static List<Table> stateTables(RaftnsNode stopped) throws RocksDBException {
-        Path store = StateDirectory.currentGeneration(stopped.dataDirectory().resolve("state"));
+    private static List<Table> stateTables(RaftnsNode node) throws RocksDBException {
+        Path store = StateDirectory.currentGeneration(node.dataDirectory().resolve("state"));
         return tables(store, List.of("default", "raftns.rows.v1"));
     }
 
+    /** Changes no file, so the node may run. */
     private static List<Table> tables(Path database, List<String> families) throws RocksDBException {
         RocksLibrary.load();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
