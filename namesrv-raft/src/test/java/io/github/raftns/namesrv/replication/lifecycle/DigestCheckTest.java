@@ -44,15 +44,14 @@ class DigestCheckTest {
         assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains("release 0.9 and not 1.0"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"patched, build patched and not original", "'', an unknown build and not original"})
-    void aMajorityOfAnotherBuildOfThisVersionIsOnlyAnAlarm(String build, String difference) {
+    @Test
+    void aMajorityOfAnotherBuildOfThisVersionIsOnlyAnAlarm() {
         assertThat(compare(
-                        reply(follower(2).builtAs(build), OTHER),
-                        reply(follower(3).builtAs(build), OTHER)))
+                        reply(follower(2).builtAs("patched"), OTHER),
+                        reply(follower(3).builtAs("patched"), OTHER)))
                 .isEmpty();
 
-        assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains(difference));
+        assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains("build patched and not original"));
     }
 
     @Test

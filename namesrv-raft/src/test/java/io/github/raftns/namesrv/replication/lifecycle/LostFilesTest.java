@@ -93,7 +93,7 @@ class LostFilesTest {
                 getClass().getClassLoader(), new Class<?>[] {RaftRuntime.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("status")) {
                         return new RaftStatus(
-                                false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, ReportBuilder.THREE);
+                                false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, ReportBuilder.THREE, LogPosition.NONE);
                     }
                     saves.add(applied);
                     return failure;
