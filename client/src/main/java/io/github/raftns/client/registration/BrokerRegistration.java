@@ -227,8 +227,7 @@ public final class BrokerRegistration implements AutoCloseable {
     public void close() {
         startUnregistering(UNREGISTER_TIMEOUT);
         try {
-            Farewell how =
-                    unregistered.get(UNREGISTER_TIMEOUT.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+            Farewell how = unregistered.get(UNREGISTER_TIMEOUT.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
             if (how == Farewell.MAYBE_UNHEARD) {
                 LOG.warn("event=broker-left broker={} farewell={}", Printable.field(name), how);
             }

@@ -230,7 +230,14 @@ final class NodeRuntime implements RaftRuntime {
     @Override
     public RaftStatus status() {
         if (readOnly) {
-            return new RaftStatus(false, 0, RaftConfiguration.NONE, parts.disk.lastLog(), 0, parts.disk.membership(), LogPosition.NONE);
+            return new RaftStatus(
+                    false,
+                    0,
+                    RaftConfiguration.NONE,
+                    parts.disk.lastLog(),
+                    0,
+                    parts.disk.membership(),
+                    LogPosition.NONE);
         }
         // Leadership first: a leader has applied all earlier entries, so what is read afterwards is current.
         boolean leading = parts.replication.isConfirmedLeader();

@@ -93,7 +93,13 @@ class LostFilesTest {
                 getClass().getClassLoader(), new Class<?>[] {RaftRuntime.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("status")) {
                         return new RaftStatus(
-                                false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, ReportBuilder.THREE, LogPosition.NONE);
+                                false,
+                                1,
+                                RaftConfiguration.NONE,
+                                LogPosition.NONE,
+                                applied,
+                                ReportBuilder.THREE,
+                                LogPosition.NONE);
                     }
                     saves.add(applied);
                     return failure;

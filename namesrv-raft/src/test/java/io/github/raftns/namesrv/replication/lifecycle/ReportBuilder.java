@@ -159,7 +159,8 @@ final class ReportBuilder {
                 backup,
                 disk,
                 condition == DiskState.Condition.INTACT
-                        ? Optional.of(new RaftStatus(leading, 2, configuration, last, lastIndex, membership, LogPosition.NONE))
+                        ? Optional.of(new RaftStatus(
+                                leading, 2, configuration, last, lastIndex, membership, LogPosition.NONE))
                         : Optional.empty(),
                 "",
                 heldByPeers);

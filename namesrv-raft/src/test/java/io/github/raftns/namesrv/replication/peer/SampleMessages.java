@@ -309,7 +309,8 @@ final class SampleMessages {
                 Optional.empty(),
                 "no damage");
         RaftConfiguration configuration = new RaftConfiguration(only("a"), only("b"), only("c"));
-        RaftStatus raft = new RaftStatus(true, 4, configuration, new LogPosition(4, 50), 49, Memberships.VARIED, LogPosition.NONE);
+        RaftStatus raft = new RaftStatus(
+                true, 4, configuration, new LogPosition(4, 50), 49, Memberships.VARIED, LogPosition.NONE);
         return new NodeReport(
                 cluster, NODE, "0.2.0", "", 1, List.of(), Optional.empty(), disk, Optional.of(raft), "", Map.of());
     }
