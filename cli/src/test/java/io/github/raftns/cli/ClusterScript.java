@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs {@code bin/cluster} on one directory with {@link FakeNodeMain} in place of a node, and nothing built. */
 final class ClusterScript {
-    private static final long PATIENCE_SECONDS = 180;
+    private static final long WAIT_LIMIT_SECONDS = 180;
 
     private final Path script;
     private final Path directory;
@@ -55,8 +55,8 @@ final class ClusterScript {
                         System.getProperty("java.home")));
         Process process = builder.start();
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(command + " did not end within " + PATIENCE_SECONDS + " s");
+            if (!process.waitFor(WAIT_LIMIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException(command + " did not end within " + WAIT_LIMIT_SECONDS + " s");
             }
         } finally {
             if (process.isAlive()) {

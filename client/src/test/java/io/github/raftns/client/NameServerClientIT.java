@@ -104,7 +104,7 @@ class NameServerClientIT {
                     assertThat(client.lookup("T").isKept()).isFalse();
                 }
                 ill.restart();
-                await().until(() -> health(client, ill) == NodeHealth.WELL);
+                await().until(() -> health(client, ill) == NodeHealth.HEALTHY);
             }
         }
     }
@@ -127,7 +127,7 @@ class NameServerClientIT {
             }
             await().until(() -> health(client, home) == NodeHealth.LEFT);
             home.node.silent = false;
-            await().until(() -> health(client, home) == NodeHealth.WELL);
+            await().until(() -> health(client, home) == NodeHealth.HEALTHY);
             assertThat(client.statistics().nodesLeft()).isPositive();
         }
     }

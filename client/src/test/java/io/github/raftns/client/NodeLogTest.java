@@ -25,8 +25,8 @@ class NodeLogTest {
     @Test
     void nodeThatIsNowQuickAndNowSlowTakesALineInTenSeconds() {
         for (int i = 0; i < 600; i++) { // a minute
-            log.healthChanged(NODE, NodeHealth.WELL, NodeHealth.SLOW, "late");
-            log.healthChanged(NODE, NodeHealth.SLOW, NodeHealth.WELL, "quick");
+            log.healthChanged(NODE, NodeHealth.HEALTHY, NodeHealth.SLOW, "late");
+            log.healthChanged(NODE, NodeHealth.SLOW, NodeHealth.HEALTHY, "quick");
             time.advance(NodeLog.BETWEEN_LINES.dividedBy(100));
         }
         assertThat(captured.messages(Level.INFO)).hasSize(6);
@@ -36,9 +36,9 @@ class NodeLogTest {
 
     @Test
     void nodeThatIsMarkedDownIsAWarningWhateverWasLoggedBefore() {
-        log.healthChanged(NODE, NodeHealth.WELL, NodeHealth.SILENT, "late");
+        log.healthChanged(NODE, NodeHealth.HEALTHY, NodeHealth.SILENT, "late");
         log.healthChanged(NODE, NodeHealth.SILENT, NodeHealth.LEFT, "silent");
-        log.healthChanged(new HostPort("ns-2", 9876), NodeHealth.WELL, NodeHealth.LEFT, "gone");
+        log.healthChanged(new HostPort("ns-2", 9876), NodeHealth.HEALTHY, NodeHealth.LEFT, "gone");
         assertThat(captured.messages(Level.WARN)).hasSize(2);
     }
 }

@@ -33,7 +33,7 @@ public final class Browser implements AutoCloseable {
 
     public static final String ENTER = "\ue007";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
     private static final JsonFactory JSON = new JsonFactory();
     private static final List<String> FLAGS = List.of(
             "--headless",
@@ -86,7 +86,7 @@ public final class Browser implements AutoCloseable {
             flags.add("--no-sandbox"); // Chromium does not start as root otherwise
         }
         await("ChromeDriver")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> send(HttpRequest.newBuilder(URI.create(base + "/status")))
                         .contains("\"ready\":true"));
@@ -130,12 +130,12 @@ public final class Browser implements AutoCloseable {
 
     public void awaitText(String selector, String... parts) {
         await(selector)
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(text(selector)).contains(parts));
     }
 
     public void awaitTrue(String expression) {
-        await(expression).atMost(PATIENCE).until(() -> evaluate(expression).equals("true"));
+        await(expression).atMost(WAIT_LIMIT).until(() -> evaluate(expression).equals("true"));
     }
 
     public void click(String selector) throws IOException, InterruptedException {
@@ -195,7 +195,7 @@ public final class Browser implements AutoCloseable {
 
     private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> response =
-                http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+                http.send(request.timeout(WAIT_LIMIT).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return response.body();
     }
@@ -228,7 +228,7 @@ public final class Browser implements AutoCloseable {
             if (base.contains("/session/")) { // lets Chromium remove its temporary files
                 HttpRequest quit = HttpRequest.newBuilder(URI.create(base))
                         .DELETE()
-                        .timeout(PATIENCE)
+                        .timeout(WAIT_LIMIT)
                         .build();
                 http.sendAsync(quit, HttpResponse.BodyHandlers.discarding()).join();
             }

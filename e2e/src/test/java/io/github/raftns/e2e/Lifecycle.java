@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Holds the steps and checks that the tests of healing, membership, restore, recovery and migration share. */
 public final class Lifecycle {
     /** How long a test waits for anything. It is no bound on a measured time. */
-    public static final Duration PATIENCE = Duration.ofMinutes(2);
+    public static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
 
     public static final Duration POLL = Duration.ofMillis(100);
 
@@ -54,14 +54,14 @@ public final class Lifecycle {
 
     /** Waits until these nodes are the only members, and each is ready and an active voter at its present address. */
     public static ClusterSummary awaitVoters(RaftnsCluster cluster) throws InterruptedException {
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         List<String> wanted = cluster.nodes().stream()
                 .map(node -> node.id() + " " + node.address() + " voter active")
                 .toList();
         AtomicReference<ClusterSummary> last = new AtomicReference<>();
         for (RaftnsNode node : cluster.nodes()) {
             await("the members at node " + node.id())
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL)
                     .ignoreExceptionsInstanceOf(IOException.class)
@@ -76,7 +76,7 @@ public final class Lifecycle {
                     });
         }
         // A node that has only just changed its history or its role restarts its runtime.
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         return last.get();
     }
 
@@ -107,7 +107,7 @@ public final class Lifecycle {
     /** Writes an item whose value is its key. It tries again while the client has not found a leader. */
     public static void put(NameServer client, String key) {
         await("the write of " + key)
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptionsInstanceOf(NameServerException.class)
                 .until(() -> client.putKv(NAMESPACE, key, key).isGiven());
@@ -116,7 +116,7 @@ public final class Lifecycle {
     /** Reads the keys of all items linearizably. It tries again while the client has not found a leader. */
     public static Set<String> keys(NameServer client) {
         return await("a linearizable read")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptionsInstanceOf(NameServerException.class)
                 .until(

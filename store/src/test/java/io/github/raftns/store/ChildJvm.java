@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * is read all the time, so it never waits for its reader; one thread of the test asks and kills.
  */
 public final class ChildJvm implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long WAIT_LIMIT_SECONDS = 60;
 
     private final Process process;
     private final Path errors;
@@ -53,7 +53,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /** Waits until it has given so many acknowledgements. */
     public void awaitLines(int count) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_LIMIT_SECONDS);
         synchronized (lines) {
             while (lines.size() < count) {
                 long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -74,7 +74,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /** Waits until it ends by itself; returns its acknowledgements. */
     public List<String> awaitEnd() throws InterruptedException {
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        if (!process.waitFor(WAIT_LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new AssertionError("did not end well; errors: " + errorText());
         }
         return everything();
@@ -92,7 +92,7 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     private List<String> everything() throws InterruptedException {
-        reader.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+        reader.join(TimeUnit.SECONDS.toMillis(WAIT_LIMIT_SECONDS));
         synchronized (lines) {
             return List.copyOf(lines);
         }

@@ -213,7 +213,7 @@ public class ForwardBenchmark {
         }
 
         @Override
-        public void marked(AppliedPoint point, StoreSnapshot state) {
+        public void compared(AppliedPoint point, StoreSnapshot state) {
             state.close();
         }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class BrokerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
 
     /** The broker refuses every offset, so it gets only those that were sent before the first reply was read. */
     @Test
@@ -36,7 +36,7 @@ class BrokerTest {
         }
         List<String> received = new ArrayList<>();
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-                BrokerConnector connector = new BrokerConnector(PATIENCE, Optional.empty(), Optional.empty())) {
+                BrokerConnector connector = new BrokerConnector(WAIT_LIMIT, Optional.empty(), Optional.empty())) {
             Broker broker =
                     new Broker(connector, new BrokerName("a"), new BrokerAddress("127.0.0.1:" + port.getLocalPort()));
             CompletableFuture<Void> done = CompletableFuture.runAsync(() -> {
@@ -44,7 +44,7 @@ class BrokerTest {
                 assertThatThrownBy(() -> broker.storeOffsets(offsets)).isInstanceOf(TopicsFailure.class);
                 broker.requireAlive();
             });
-            try (RawPeer peer = new RawPeer(port.accept(), PATIENCE)) {
+            try (RawPeer peer = new RawPeer(port.accept(), WAIT_LIMIT)) {
                 peer.send(peer.read().reply(ResponseCode.SUCCESS));
                 RawFrame request = peer.read();
                 while (request.headerText().contains("commitOffset")) {

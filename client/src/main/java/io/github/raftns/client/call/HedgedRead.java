@@ -167,7 +167,7 @@ final class HedgedRead extends CallExecution {
 
     @Override
     void onAnswer(PendingAttempt attempt, IncomingResponse response, Stamp stamp) {
-        if (calls.health().isLeaderless(stamp) && hasUntriedBetterThan(NodeHealth.ADRIFT)) {
+        if (calls.health().isLeaderless(stamp) && hasUntriedBetterThan(NodeHealth.NO_LEADER)) {
             keepAsFallback(attempt, response, stamp, "has no leader");
         } else {
             accept(attempt, response, stamp);

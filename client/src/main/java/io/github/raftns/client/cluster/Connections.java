@@ -10,7 +10,7 @@ public interface Connections {
     /** Which node is wanted. */
     enum Target {
         /** Any that answers and has a leader. */
-        WELL("a healthy node"),
+        HEALTHY("a healthy node"),
         /** The leader of the newest term. */
         LEADER("the leader");
 

@@ -147,7 +147,7 @@ final class DedicatedConnections implements Connections {
                 lose("the node does not answer");
             } else if (target == Target.LEADER && membership.leader() != node) {
                 lose("the node does not lead any more");
-            } else if (node.health() == NodeHealth.ADRIFT && reconsidering.compareAndSet(false, true)) {
+            } else if (node.health() == NodeHealth.NO_LEADER && reconsidering.compareAndSet(false, true)) {
                 cluster.health().probeAll(); // the other nodes' health may be out of date
                 timers.after(ELECTION, this::reconsider);
             }
@@ -156,7 +156,7 @@ final class DedicatedConnections implements Connections {
         private void reconsider() {
             reconsidering.set(false);
             Node other = selector.best(List.of(node));
-            if (node.health() == NodeHealth.ADRIFT && other != null && other.health() == NodeHealth.WELL) {
+            if (node.health() == NodeHealth.NO_LEADER && other != null && other.health() == NodeHealth.HEALTHY) {
                 lose("the node has no leader, and another one has");
             }
         }

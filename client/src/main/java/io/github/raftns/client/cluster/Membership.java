@@ -126,7 +126,7 @@ final class Membership {
     }
 
     private static boolean hasLeader(Node node) {
-        return node.health() == NodeHealth.WELL || node.health() == NodeHealth.SLOW;
+        return node.health() == NodeHealth.HEALTHY || node.health() == NodeHealth.SLOW;
     }
 
     /**

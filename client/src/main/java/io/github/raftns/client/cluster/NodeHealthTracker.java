@@ -13,7 +13,7 @@ import java.time.Duration;
  * or a listener is called.
  */
 public final class NodeHealthTracker {
-    private static final String HEALTHY = "it answers and has a leader";
+    private static final String ANSWERS = "it answers and has a leader";
     private static final String LATE = "it answers, but later than others";
     private static final String LOST_HEDGES = "another node was quicker twice in a row";
 
@@ -61,11 +61,11 @@ public final class NodeHealthTracker {
     void responded(Node node, Stamp stamp) {
         NodeHealth now = node.health();
         if (isLeaderless(stamp)) {
-            if (now == NodeHealth.WELL || now == NodeHealth.NEW || now == NodeHealth.SILENT) {
-                transition(node, now, NodeHealth.ADRIFT, whyLeaderless(stamp));
+            if (now == NodeHealth.HEALTHY || now == NodeHealth.NEW || now == NodeHealth.SILENT) {
+                transition(node, now, NodeHealth.NO_LEADER, whyLeaderless(stamp));
             }
-        } else if (now == NodeHealth.NEW || now == NodeHealth.ADRIFT) {
-            transition(node, now, NodeHealth.WELL, HEALTHY);
+        } else if (now == NodeHealth.NEW || now == NodeHealth.NO_LEADER) {
+            transition(node, now, NodeHealth.HEALTHY, ANSWERS);
         } else if (now == NodeHealth.SILENT) {
             transition(node, now, NodeHealth.SLOW, LATE);
         }
@@ -79,9 +79,9 @@ public final class NodeHealthTracker {
     void probed(Node node, Stamp stamp, boolean prompt) {
         NodeHealth now = node.health();
         if (isLeaderless(stamp)) {
-            transition(node, now, NodeHealth.ADRIFT, whyLeaderless(stamp));
+            transition(node, now, NodeHealth.NO_LEADER, whyLeaderless(stamp));
         } else if ((now != NodeHealth.SLOW && now != NodeHealth.SILENT) || prompt) {
-            transition(node, now, NodeHealth.WELL, HEALTHY);
+            transition(node, now, NodeHealth.HEALTHY, ANSWERS);
         } else {
             transition(node, now, NodeHealth.SLOW, LATE);
         }
@@ -141,7 +141,7 @@ public final class NodeHealthTracker {
             return; // too short to say anything about the node
         }
         if (node.respondedAfter(sinceNanos) > 0) {
-            transition(node, NodeHealth.WELL, NodeHealth.SLOW, reason);
+            transition(node, NodeHealth.HEALTHY, NodeHealth.SLOW, reason);
             return;
         }
         long silentSince = node.markUnresponsive(sinceNanos);
@@ -174,7 +174,7 @@ public final class NodeHealthTracker {
         if (node.respondedAfter(sinceNanos) <= 0) {
             degrade(node, NodeHealth.SILENT, LOST_HEDGES); // even a slow node is better than a silent one
         } else if (membership.nodes().stream().anyMatch(other -> other != node && NodeSelector.isHealthy(other))) {
-            transition(node, NodeHealth.WELL, NodeHealth.SLOW, LOST_HEDGES);
+            transition(node, NodeHealth.HEALTHY, NodeHealth.SLOW, LOST_HEDGES);
         }
     }
 
@@ -202,7 +202,7 @@ public final class NodeHealthTracker {
             node.disconnect();
         }
         events.listener().healthChanged(node.address(), from, to, reason);
-        if (to != NodeHealth.WELL) {
+        if (to != NodeHealth.HEALTHY) {
             prober.watch(node);
         }
         events.recheckConnections().run();

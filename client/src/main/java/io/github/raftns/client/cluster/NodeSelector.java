@@ -109,7 +109,7 @@ public final class NodeSelector {
     }
 
     static boolean isHealthy(Node node) {
-        return node.health() == NodeHealth.WELL;
+        return node.health() == NodeHealth.HEALTHY;
     }
 
     private Node further(Collection<Node> tried, LogIndex needed) {

@@ -182,12 +182,12 @@ final class Prober {
                 watches.remove(node);
                 return;
             }
-            if (node.health() == NodeHealth.WELL) {
+            if (node.health() == NodeHealth.HEALTHY) {
                 watches.remove(node);
                 synchronized (watch) {
                     recoveries.put(node, new Recovery(watch.interval, clock.nanoTime()));
                 }
-                if (node.health() != NodeHealth.WELL) {
+                if (node.health() != NodeHealth.HEALTHY) {
                     watch(node); // the node has failed again between the two checks
                 }
                 return;

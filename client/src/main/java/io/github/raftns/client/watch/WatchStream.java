@@ -209,7 +209,7 @@ final class WatchStream {
         private long silenceNanosMax;
 
         void search() {
-            connections.open(Connections.Target.WELL, SEARCH).whenComplete((found, fault) -> {
+            connections.open(Connections.Target.HEALTHY, SEARCH).whenComplete((found, fault) -> {
                 if (fault == null) {
                     begin(found);
                 } else {

@@ -94,7 +94,7 @@ class HedgingTest {
         CompletableFuture<Reply> one = scene.read();
         scene.advance(5);
         assertThat(one).isCompleted();
-        assertThat(scene.health(slow)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(slow)).isEqualTo(NodeHealth.HEALTHY);
         CompletableFuture<Reply> two = scene.read();
         scene.advance(5);
         assertThat(two).isCompleted();
@@ -112,7 +112,7 @@ class HedgingTest {
         assertThat(scene.health(slow)).as("answers, but no quicker").isEqualTo(NodeHealth.SLOW);
         slow.delay = Duration.ZERO;
         scene.advance(7_000);
-        assertThat(scene.health(slow)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(slow)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     /** After a busy time of all nodes, say. */

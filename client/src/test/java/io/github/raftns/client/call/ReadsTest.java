@@ -140,7 +140,7 @@ class ReadsTest {
         assertThat(scene.first.requests.size() + scene.second.requests.size())
                 .as("reads that are turned away go elsewhere from then on")
                 .isLessThan(5);
-        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test
@@ -223,11 +223,11 @@ class ReadsTest {
         ScriptedNode home = scene.home();
         home.loseLeader();
         assertThat(scene.home()).isNotSameAs(home);
-        assertThat(scene.health(home)).isEqualTo(NodeHealth.ADRIFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.NO_LEADER);
 
         home.follow(scene.others(home).get(0));
         scene.advance(200);
-        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test
@@ -235,7 +235,7 @@ class ReadsTest {
         ScriptedNode home = scene.home();
         home.ageMillis = 10_001;
         assertThat(scene.home()).isNotSameAs(home);
-        assertThat(scene.health(home)).isEqualTo(NodeHealth.ADRIFT);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.NO_LEADER);
     }
 
     @Test

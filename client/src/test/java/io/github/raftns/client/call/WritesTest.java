@@ -126,7 +126,7 @@ class WritesTest {
         scene.first.holding = true;
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(returnsAfterMillis);
-        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.HEALTHY);
         scene.second.behave();
         scene.advance(20_000);
         assertThat(scene.by(write)).isSameAs(scene.second);
@@ -138,7 +138,7 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(19_000);
         assertThat(write).isNotDone();
-        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.HEALTHY);
         assertThat(scene.second.requests).isEmpty();
     }
 
@@ -151,8 +151,8 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.write();
         scene.advance(2_500);
         assertThat(write).isNotDone();
-        assertThat(scene.health(scene.second)).isEqualTo(NodeHealth.WELL);
-        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.second)).isEqualTo(NodeHealth.HEALTHY);
+        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test

@@ -27,7 +27,7 @@ class AbandonmentTest {
         home.silent = true;
         scene.read();
         scene.advance(999);
-        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.HEALTHY);
         assertThat(scene.net.connections(home)).isEqualTo(1);
         scene.advance(1);
         assertThat(scene.health(home)).isEqualTo(NodeHealth.LEFT);
@@ -55,7 +55,7 @@ class AbandonmentTest {
         scene.read();
         scene.advance(200);
 
-        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.first)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test
@@ -70,7 +70,7 @@ class AbandonmentTest {
         assertThat(scene.net.connections(home)).isPositive();
         home.silent = false;
         scene.advance(500);
-        assertThat(scene.health(home)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(home)).isEqualTo(NodeHealth.HEALTHY);
         assertThat(scene.events).noneMatch(event -> event.contains("LEFT"));
 
         ScriptedNode next = scene.home();
@@ -108,7 +108,7 @@ class AbandonmentTest {
         assertThat(scene.health(gone)).isEqualTo(NodeHealth.LEFT);
         gone.silent = false;
         scene.advance(7_500);
-        assertThat(scene.health(gone)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(gone)).isEqualTo(NodeHealth.HEALTHY);
         assertThat(scene.by(scene.write())).isSameAs(gone);
     }
 
@@ -169,7 +169,7 @@ class AbandonmentTest {
         alone.net.cut(alone.first);
         alone.advance(5);
         assertThat(alone.by(read)).isSameAs(alone.first);
-        assertThat(alone.health(alone.first)).isEqualTo(NodeHealth.WELL);
+        assertThat(alone.health(alone.first)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     /** As by a network that drops what it does not know any more. */
@@ -299,7 +299,7 @@ class AbandonmentTest {
         scene.advance(200);
         assertThat(scene.events)
                 .contains("leader 1 in term 3")
-                .contains(home.address.host() + " WELL > LEFT: no answer within 1000 ms")
-                .contains(home.address.host() + " LEFT > WELL: it answers and has a leader");
+                .contains(home.address.host() + " HEALTHY > LEFT: no answer within 1000 ms")
+                .contains(home.address.host() + " LEFT > HEALTHY: it answers and has a leader");
     }
 }

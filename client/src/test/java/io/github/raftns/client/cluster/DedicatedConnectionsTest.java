@@ -31,7 +31,7 @@ class DedicatedConnectionsTest {
 
     @Test
     void aConnectionEndsWhenItsNodeIsMarkedDown() {
-        DedicatedConnection pinned = open(Target.WELL);
+        DedicatedConnection pinned = open(Target.HEALTHY);
         ScriptedNode node = node(pinned);
         node.silent = true;
         CompletableFuture<?> answer = pinned.send(status(), Duration.ofMillis(100));
@@ -42,12 +42,12 @@ class DedicatedConnectionsTest {
         scene.advance(1_000);
         assertThat(scene.health(node)).isEqualTo(NodeHealth.LEFT);
         assertThat(pinned.lost()).isCompletedWithValue("the node does not answer");
-        assertThat(node(open(Target.WELL))).isNotSameAs(node);
+        assertThat(node(open(Target.HEALTHY))).isNotSameAs(node);
     }
 
     @Test
     void abandoningTheConnectionMarksItsNodeDown() {
-        DedicatedConnection pinned = open(Target.WELL);
+        DedicatedConnection pinned = open(Target.HEALTHY);
         ScriptedNode node = node(pinned);
         node.silent = true;
         pinned.abandon("it sent no news for a minute");
@@ -62,14 +62,14 @@ class DedicatedConnectionsTest {
             scene.net.cut(node);
         });
         scene.advance(20_000);
-        DedicatedConnection pinned = open(Target.WELL);
+        DedicatedConnection pinned = open(Target.HEALTHY);
         pinned.abandon("it sent no news for a minute");
-        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(scene.third)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test
     void connectionThatEndsSaysSo() {
-        DedicatedConnection pinned = open(Target.WELL);
+        DedicatedConnection pinned = open(Target.HEALTHY);
         scene.net.cut(node(pinned));
         assertThat(pinned.lost()).isCompletedWithValue("the connection has ended");
     }
@@ -77,7 +77,7 @@ class DedicatedConnectionsTest {
     @Test
     void newLeaderEndsTheConnectionToTheOldOne() {
         DedicatedConnection leader = open(Target.LEADER);
-        DedicatedConnection any = open(Target.WELL);
+        DedicatedConnection any = open(Target.HEALTHY);
         scene.nodes.forEach(node -> {
             node.term = 4;
             node.follow(scene.second);
@@ -90,7 +90,7 @@ class DedicatedConnectionsTest {
 
     @Test
     void nodeWithoutALeaderLosesItsConnectionsOnlyToOneThatHasOne() {
-        DedicatedConnection pinned = open(Target.WELL);
+        DedicatedConnection pinned = open(Target.HEALTHY);
         ScriptedNode node = node(pinned);
         scene.nodes.forEach(ScriptedNode::loseLeader);
         scene.advance(30_000);
@@ -130,7 +130,7 @@ class DedicatedConnectionsTest {
         scene.net.cut(scene.first);
         scene.net.cut(scene.second);
         CompletableFuture<DedicatedConnection> found =
-                scene.cluster.connections().open(Target.WELL, Duration.ofSeconds(3));
+                scene.cluster.connections().open(Target.HEALTHY, Duration.ofSeconds(3));
         scene.advance(1_500);
         assertThat(found.join().node()).isEqualTo(scene.third.address);
     }
@@ -142,7 +142,7 @@ class DedicatedConnectionsTest {
             scene.net.cut(node);
         });
         CompletableFuture<DedicatedConnection> search =
-                scene.cluster.connections().open(Target.WELL, Duration.ofSeconds(30));
+                scene.cluster.connections().open(Target.HEALTHY, Duration.ofSeconds(30));
         search.cancel(false);
         scene.nodes.forEach(node -> node.refusing = false);
         scene.advance(10_000);

@@ -28,7 +28,7 @@ class MembershipTest {
     void discoveredMembersAreProbedAtOnceIncludingTheLeader() {
         scene.start(scene.second.address);
         scene.advance(1_000);
-        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.WELL));
+        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.HEALTHY));
     }
 
     /** A change is with one node at a time, so the first one must not go to whoever is named first. */
@@ -61,7 +61,7 @@ class MembershipTest {
         int asked = scene.third.probes.size();
         scene.advance(120_000);
         assertThat(scene.third.probes).hasSize(asked);
-        assertThat(scene.health(fourth)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(fourth)).isEqualTo(NodeHealth.HEALTHY);
     }
 
     @Test
@@ -120,7 +120,7 @@ class MembershipTest {
 
         learner.refusing = false;
         scene.advance(10_000);
-        assertThat(scene.health(learner)).isEqualTo(NodeHealth.WELL);
+        assertThat(scene.health(learner)).isEqualTo(NodeHealth.HEALTHY);
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
 
         scene.nodes.forEach(voter -> voter.refusing = true);

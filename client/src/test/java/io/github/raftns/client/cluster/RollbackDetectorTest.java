@@ -80,7 +80,7 @@ class RollbackDetectorTest {
 
         assertThat(scene.by(scene.read())).isIn(scene.nodes);
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
-        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.WELL));
+        scene.nodes.forEach(node -> assertThat(scene.health(node)).isEqualTo(NodeHealth.HEALTHY));
     }
 
     @Test

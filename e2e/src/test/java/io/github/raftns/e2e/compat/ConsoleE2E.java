@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(400)
 final class ConsoleE2E {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(90);
     private static final String NO_SIDEWAYS_SCROLLING = "document.documentElement.scrollWidth <= innerWidth";
 
     /** The words that Chinese operators use as they are, and the commands, keys and files that the texts name. */
@@ -102,7 +102,7 @@ final class ConsoleE2E {
     @Test
     void aFollowerShowsEveryPanelAndThenTheLossOfNodes() throws Exception {
         startCluster(3);
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         List<RaftnsNode> followers = cluster.without(leader).nodes();
         RaftnsNode shown = followers.get(0);
         open(shown, "");
@@ -128,9 +128,9 @@ final class ConsoleE2E {
     }
 
     private void checkOverview(RaftnsNode shown, RaftnsNode leader) throws Exception {
-        await("a fence").atMost(PATIENCE).until(() -> {
+        await("a fence").atMost(WAIT_LIMIT).until(() -> {
             for (int i = 0; i < 20; i++) {
-                RawClient.route(shown.address(), "orders", PATIENCE);
+                RawClient.route(shown.address(), "orders", WAIT_LIMIT);
             }
             return browser.text("#problems").contains("billing-0 fenced");
         });
@@ -278,7 +278,7 @@ final class ConsoleE2E {
     void clientsAreListedAndOldOnesAreMarked() throws Exception {
         startCluster(3);
         register("DefaultCluster", "broker-a", "west", "orders");
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         RaftnsNode follower = cluster.without(leader).nodes().get(0);
         try (Socket old = new Socket(leader.address().host(), leader.address().port());
                 Socket withAgent =
@@ -311,14 +311,14 @@ final class ConsoleE2E {
         RaftnsNode node = cluster.nodes().get(0);
         RestartableProcess master = startBrokerProcess();
         String clusterName =
-                RawClient.brokers(node.address(), PATIENCE).getBrokers(0).getCluster();
+                RawClient.brokers(node.address(), WAIT_LIMIT).getBrokers(0).getCluster();
         BrokerIdentity slave = new BrokerIdentity(
                 new ClusterName(clusterName),
                 new BrokerName("billing-0"),
                 new BrokerId(1),
                 new BrokerAddress("127.255.255.255:1"));
         client.register(BrokerProfile.of(slave), List.of(), state -> {});
-        await("the slave").atMost(PATIENCE).until(() -> node.meters().of("raftns_brokers") == 2);
+        await("the slave").atMost(WAIT_LIMIT).until(() -> node.meters().of("raftns_brokers") == 2);
         master.kill();
 
         open(node, "");
@@ -389,7 +389,7 @@ final class ConsoleE2E {
     @Test
     void aMasterThatWasReplacedStaysListedAsDownAndItsGroupWarns() throws Exception {
         cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER);
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         ControlledGroup group = ControlledGroup.start(
                 lab, BrokerSpec.master(OtherRelease.V5_5_1, "orders", cluster.nameServers()), 2, cluster.controllers());
         StockBroker master = group.masterIn(group.awaitInSync());
@@ -463,7 +463,7 @@ final class ConsoleE2E {
         browser.screenshot(picture);
         browser.evaluate(switchLanguage);
         await("only Chinese")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(SAME_IN_CHINESE
                                 .matcher(browser.evaluate(OWN_TEXT))
                                 .replaceAll(""))
@@ -473,7 +473,7 @@ final class ConsoleE2E {
         assertThat(browser.evaluate(NO_SIDEWAYS_SCROLLING)).isEqualTo("true");
         browser.evaluate(switchLanguage);
         await("only English")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() ->
                         assertThat(browser.text("main") + browser.text("#node")).doesNotContainPattern("\\p{IsHan}"));
     }
@@ -517,7 +517,7 @@ final class ConsoleE2E {
 
     private void startCluster(int size) throws InterruptedException {
         cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup());
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         client = NameServerClient.connect(cluster.nameServers());
     }
 
@@ -534,11 +534,11 @@ final class ConsoleE2E {
                 lab.directory("billing"),
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx64m"), SimulatedBrokers.class.getName(), arguments),
                 Map.of());
-        process.current().awaitLine("its registration", "READY"::equals, PATIENCE);
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        process.current().awaitLine("its registration", "READY"::equals, WAIT_LIMIT);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         await("a probe")
-                .atMost(PATIENCE)
-                .until(() -> RawClient.brokers(leader.address(), PATIENCE)
+                .atMost(WAIT_LIMIT)
+                .until(() -> RawClient.brokers(leader.address(), WAIT_LIMIT)
                         .getBrokers(0)
                         .getPathProven());
         return process;
@@ -555,15 +555,15 @@ final class ConsoleE2E {
                 .map(topic -> ReportedTopic.of(new TopicConfig(new TopicName(topic), 8, 8, Permission.of(6), 0)))
                 .toList();
         client.register(BrokerProfile.of(identity).inZone(zone), table, state -> {});
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         await("the registration")
-                .atMost(PATIENCE)
-                .until(() -> RawClient.brokers(leader.address(), PATIENCE).getBrokersList().stream()
+                .atMost(WAIT_LIMIT)
+                .until(() -> RawClient.brokers(leader.address(), WAIT_LIMIT).getBrokersList().stream()
                         .anyMatch(row -> row.getName().equals(name)));
     }
 
     private static void ask(RaftnsNode node, int code, Map<String, String> fields, byte[] body) throws IOException {
-        assertThat(RawClient.ask(node.address(), code, fields, body, PATIENCE).code())
+        assertThat(RawClient.ask(node.address(), code, fields, body, WAIT_LIMIT).code())
                 .isZero();
     }
 }

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -93,9 +93,9 @@ final class DowngradeE2E {
         RaftnsNode lagging = cluster.nodes().getLast();
         stop(List.of(lagging));
         RaftnsCluster upToDate = cluster.without(lagging);
-        upToDate.awaitReady(PATIENCE);
+        upToDate.awaitReady(WAIT_LIMIT);
         FailoverStatus elected = writeEveryKindOfData(upToDate);
-        Map<String, String> routes = routesAt(upToDate.awaitLeader(PATIENCE));
+        Map<String, String> routes = routesAt(upToDate.awaitLeader(WAIT_LIMIT));
         stop(upToDate.nodes());
         assertThat(nodesThatLackAKindOfTable()).isEmpty();
 
@@ -135,7 +135,7 @@ final class DowngradeE2E {
 
     private void upgradeEachNode() throws InterruptedException, RocksDBException {
         for (RaftnsNode node : cluster.nodes()) {
-            node.process().terminate(PATIENCE);
+            node.process().terminate(WAIT_LIMIT);
             logTables(node).forEach(table -> formerTables.add(table.file()));
             stateTables(node).forEach(table -> formerTables.add(table.file()));
             node.configure(Map.of("raft.snapshotInterval", FREQUENT_SNAPSHOTS));
@@ -151,7 +151,7 @@ final class DowngradeE2E {
         Lifecycle.ns(lab, cluster, "topics", "unordered", "--add=Early");
         for (int snapshot = 0; snapshot < 2; snapshot++) {
             writeItems(cluster, 10);
-            cluster.awaitSnapshots(PATIENCE);
+            cluster.awaitSnapshots(WAIT_LIMIT);
         }
         cluster.nodes().forEach(node -> node.configure(Map.of("raft.snapshotInterval", DEFAULT_SNAPSHOTS)));
     }
@@ -212,7 +212,7 @@ final class DowngradeE2E {
 
     private void awaitFormerRelease() throws InterruptedException {
         await("all nodes to be ready")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .failFast(this::assertNothingIsDamaged)
                 .untilAsserted(() -> {
                     for (RaftnsNode node : cluster.nodes()) {
@@ -220,7 +220,7 @@ final class DowngradeE2E {
                     }
                 });
         await("the release of every member")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(Lifecycle.awaitVoters(cluster).getMembersList())
                         .extracting(MemberSummary::getVersion)
                         .containsOnly(FORMER.version()));
@@ -250,7 +250,7 @@ final class DowngradeE2E {
 
     /** An empty node can only join by installing the leader's snapshot, and the former release has taken none. */
     private void installSnapshotOfThePresentCode() throws InterruptedException {
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         RaftnsNode emptied = cluster.without(leader).nodes().getFirst();
         Lifecycle.wipe(emptied);
         emptied.process().restart();
@@ -275,7 +275,7 @@ final class DowngradeE2E {
     private static void stop(List<RaftnsNode> nodes) throws InterruptedException {
         nodes.forEach(node -> node.process().askToEnd());
         for (RaftnsNode node : nodes) {
-            node.process().awaitEnd(PATIENCE);
+            node.process().awaitEnd(WAIT_LIMIT);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -78,7 +78,7 @@ final class FormatOneUpgradeE2E {
     private static void startAndKillAt(RaftnsCluster cluster, String event, Callable<Boolean> happened)
             throws InterruptedException {
         cluster.restartAll();
-        await(event).atMost(PATIENCE).pollInterval(DISK_POLL).until(happened);
+        await(event).atMost(WAIT_LIMIT).pollInterval(DISK_POLL).until(happened);
         cluster.killAll();
     }
 

@@ -53,7 +53,7 @@ final class FormerClient {
 
     void awaitMoreWrites() {
         int wanted = acknowledged.size() + 10;
-        await("writes of the former client").atMost(Lifecycle.PATIENCE).until(() -> acknowledged.size() >= wanted);
+        await("writes of the former client").atMost(Lifecycle.WAIT_LIMIT).until(() -> acknowledged.size() >= wanted);
     }
 
     void kill() throws InterruptedException {

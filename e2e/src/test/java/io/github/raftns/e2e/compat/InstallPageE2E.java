@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -55,9 +55,9 @@ final class InstallPageE2E {
                         TestJvm.projectDirectory() + "/e2e/src/test/resources/systemd/host.sh",
                         cgroup,
                         TestJvm.javaHome().toString()));
-        host.awaitLine("the host", "the host is set up"::equals, PATIENCE);
+        host.awaitLine("the host", "the host is set up"::equals, WAIT_LIMIT);
         await("systemd")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IllegalStateException.class)
                 .until(() -> run("systemctl is-system-running").equals("running"));
         run("cp '" + TestJvm.projectDirectory() + "'/dist/target/raftns-*.tar.gz .\n"
@@ -69,7 +69,7 @@ final class InstallPageE2E {
         if (host != null) {
             host.kill();
             await("an empty cgroup")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .ignoreExceptionsInstanceOf(IllegalStateException.class)
                     .untilAsserted(() -> Command.run("unshare", "--mount", "--cgroup", "bash", "-ec", """
                         mount -t cgroup2 cgroup2 /mnt
@@ -92,7 +92,7 @@ final class InstallPageE2E {
         run("/opt/raftns/bin/ns member remove 1 --address 127.0.0.1:9877 --timeout 20s");
 
         String state = await("the node's exit")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(() -> property("SubState"), List.of("failed", "dead", "auto-restart")::contains);
         assertThat(state).isEqualTo("failed");
         assertThat(property("ExecMainStatus")).isEqualTo("78");

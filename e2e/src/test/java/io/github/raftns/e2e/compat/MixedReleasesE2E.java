@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -100,7 +100,7 @@ final class MixedReleasesE2E {
             ATTRIBUTES.forEach((topic, attributes) -> broker.createTopic(topic, 4, attributes));
         }
         await("the slave to copy the topics")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(group.brokers())
                         .allSatisfy(broker -> assertThat(broker.topics()).containsAll(ATTRIBUTES.keySet())));
         awaitEqualRoutes(Set.of());
@@ -112,7 +112,7 @@ final class MixedReleasesE2E {
     }
 
     private void upgrade(RaftnsNode node) throws InterruptedException {
-        node.process().terminate(PATIENCE);
+        node.process().terminate(WAIT_LIMIT);
         node.process().useClassPath(TestJvm.classPath());
         node.process().restart();
         Lifecycle.awaitVoters(cluster);
@@ -120,7 +120,7 @@ final class MixedReleasesE2E {
     }
 
     private void fenceDrainAndFailOverUnder(RaftnsNode leader, String... closedByAFence) throws InterruptedException {
-        cluster.makeLeader(leader, PATIENCE);
+        cluster.makeLeader(leader, WAIT_LIMIT);
         assertFenceClosesOnly(closedByAFence);
 
         servers.changeDrain(BrokerPair.AFFECTED, true);
@@ -158,7 +158,7 @@ final class MixedReleasesE2E {
 
     /** Waits until the routes by topic meet the check. Any difference at one index fails at once, also on the way there. */
     private void awaitEqualRoutes(Consumer<Map<String, String>> check) {
-        await().atMost(PATIENCE).pollInterval(Routes.POLL).untilAsserted(() -> {
+        await().atMost(WAIT_LIMIT).pollInterval(Routes.POLL).untilAsserted(() -> {
             List<Long> before = cluster.appliedIndexes();
             Set<Map<String, String>> routes =
                     servers.addresses().stream().map(MixedReleasesE2E::routesAt).collect(Collectors.toSet());

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -72,7 +72,7 @@ final class OldDataUpgradeE2E {
         cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), settings, formerRelease());
         RaftnsNode late = cluster.nodes().getLast();
         Lifecycle.wipe(late);
-        cluster.without(late).awaitReady(PATIENCE);
+        cluster.without(late).awaitReady(WAIT_LIMIT);
         late.process().restart();
         assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isOne();
 
@@ -84,7 +84,7 @@ final class OldDataUpgradeE2E {
 
     /** The new node waits and can go back. The others go on, also with a second new node, and finalizing ends the wait. */
     private void beginWithoutFinalizing(int level) throws Exception {
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         List<RaftnsNode> followers = cluster.without(leader).nodes();
         startAndAwaitTheAdvice(followers.getFirst(), leader, level);
         restart(followers.getFirst(), formerRelease());
@@ -97,17 +97,17 @@ final class OldDataUpgradeE2E {
             Lifecycle.put(client, "meanwhile");
         }
         ChildProcess finalize = Ns.start(lab, leader.address().toString(), "upgrade", "finalize");
-        assertThat(finalize.awaitExit(PATIENCE)).as("%s", finalize).isZero();
+        assertThat(finalize.awaitExit(WAIT_LIMIT)).as("%s", finalize).isZero();
         Lifecycle.awaitVoters(cluster);
     }
 
     private static void startAndAwaitTheAdvice(RaftnsNode node, RaftnsNode leader, int level)
             throws InterruptedException {
         restart(node, TestJvm.classPath());
-        await().atMost(PATIENCE)
+        await().atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(node.readiness())
                         .contains("feature level " + level, "ns upgrade finalize -n " + leader.address()));
-        await("the node to follow").atMost(PATIENCE).until(() -> {
+        await("the node to follow").atMost(WAIT_LIMIT).until(() -> {
             long committed = leader.meters().appliedIndex();
             return node.meters().appliedIndex() >= committed;
         });
@@ -129,7 +129,7 @@ final class OldDataUpgradeE2E {
     }
 
     private static void restart(RaftnsNode node, String classPath) throws InterruptedException {
-        node.process().terminate(PATIENCE);
+        node.process().terminate(WAIT_LIMIT);
         node.process().useClassPath(classPath);
         node.process().restart();
     }

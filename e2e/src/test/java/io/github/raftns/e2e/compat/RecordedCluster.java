@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.NameServerClient;
@@ -46,7 +46,7 @@ final class RecordedCluster {
                         .containsEntry("changed", "after")
                         .containsEntry("tail-4", "value-4");
             }
-            assertThat(RawClient.route(node.address(), "Shared", PATIENCE).body())
+            assertThat(RawClient.route(node.address(), "Shared", WAIT_LIMIT).body())
                     .contains("127.9.0.1:9896", "127.9.0.2:9896", "127.9.0.3:9896", "127.9.0.4:9896")
                     .contains("\"brokerName\":\"broker-b\",\"perm\":4");
         }

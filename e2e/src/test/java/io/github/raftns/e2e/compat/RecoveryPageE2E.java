@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -50,7 +50,7 @@ final class RecoveryPageE2E {
         run(Page.RECOVERY.block("Replace the state of the others", 1));
 
         await("equal nodes")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInSameThread()
                 .until(() -> run("bin/ns verify --deep || true").contains("equal on 3 nodes"));
         assertThat(run("bin/ns kv get test key")).isEqualTo("right");

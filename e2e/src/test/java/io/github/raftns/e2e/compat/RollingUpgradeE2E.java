@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static io.github.raftns.e2e.it.BrokerScenario.SENDS_PER_SECOND;
 import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
 import static io.github.raftns.e2e.it.BrokerScenario.client;
@@ -119,9 +119,9 @@ final class RollingUpgradeE2E {
         RaftnsNode last = cluster.nodes().get(2);
         for (RaftnsNode node : cluster.nodes()) {
             await("a snapshot of node " + node.id())
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> node.meters().snapshotIndex() > 0);
-            node.process().terminate(PATIENCE);
+            node.process().terminate(WAIT_LIMIT);
             node.process().useClassPath(classPath);
             node.process().restart();
             Lifecycle.awaitVoters(cluster);
@@ -147,7 +147,7 @@ final class RollingUpgradeE2E {
 
     private Set<String> releases() {
         return await("the release of every member")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(
                         () -> Lifecycle.awaitVoters(cluster).getMembersList().stream()
                                 .map(MemberSummary::getVersion)
@@ -157,7 +157,7 @@ final class RollingUpgradeE2E {
 
     /** The leader must take a registration from the follower, which runs the other release, and expire it. */
     private void changeRoutes(RaftnsNode leader, RaftnsNode follower) throws IOException, InterruptedException {
-        cluster.transferLeadership(leader, PATIENCE);
+        cluster.transferLeadership(leader, WAIT_LIMIT);
         forwardTableAndChange(follower);
         registerSilentBroker(follower);
 
@@ -169,8 +169,8 @@ final class RollingUpgradeE2E {
         awaitTraffic();
         for (RaftnsNode node : cluster.nodes()) {
             await("the expiry at node " + node.id())
-                    .atMost(PATIENCE)
-                    .until(() -> !RawClient.clusterInfo(node.address(), PATIENCE)
+                    .atMost(WAIT_LIMIT)
+                    .until(() -> !RawClient.clusterInfo(node.address(), WAIT_LIMIT)
                             .body()
                             .contains("silent"));
         }
@@ -183,13 +183,13 @@ final class RollingUpgradeE2E {
         Socket connection =
                 new Socket(follower.address().host(), follower.address().port());
         simulated.add(connection);
-        connection.setSoTimeout((int) PATIENCE.toMillis());
+        connection.setSoTimeout((int) WAIT_LIMIT.toMillis());
         long whole = appliedBytesOf(table, connection, follower);
         assertThat(appliedBytesOf(table.changed(), connection, follower)).isLessThan(whole / 2);
         for (RaftnsNode node : cluster.nodes()) {
             await("the changed topic")
-                    .atMost(PATIENCE)
-                    .until(() -> RawClient.route(node.address(), BrokerTable.topic(prefix, 0), PATIENCE)
+                    .atMost(WAIT_LIMIT)
+                    .until(() -> RawClient.route(node.address(), BrokerTable.topic(prefix, 0), WAIT_LIMIT)
                             .body()
                             .contains("\"writeQueueNums\":9"));
         }
@@ -215,7 +215,7 @@ final class RollingUpgradeE2E {
                 "brokerAddr", "127.255.255.255:10911",
                 "haServerAddr", "127.255.255.255:10912",
                 "heartbeatTimeoutMillis", "2000");
-        RawResponse response = RawClient.ask(node.address(), RequestCode.REGISTER_BROKER, fields, PATIENCE);
+        RawResponse response = RawClient.ask(node.address(), RequestCode.REGISTER_BROKER, fields, WAIT_LIMIT);
         assertThat(response.code()).as("%s", response).isZero();
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
@@ -79,7 +79,7 @@ final class SamplePoliciesE2E {
 
         RaftnsNode node = startNode("copied");
 
-        assertThat(node.process().awaitEnd(PATIENCE)).isEqualTo(Lifecycle.REFUSED_EXIT);
+        assertThat(node.process().awaitEnd(WAIT_LIMIT)).isEqualTo(Lifecycle.REFUSED_EXIT);
         assertThat(node.process().current().output().lines()).anyMatch(line -> line.contains("key.admin.secret"));
     }
 
@@ -87,7 +87,7 @@ final class SamplePoliciesE2E {
     void theCommandsOfTheSecurityPageRunWithItsPolicy() throws Exception {
         paste(Page.SECURITY.block("The access policy", 1), directory);
         RaftnsNode node = startNode("secrets/access.properties");
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         Files.copy(node.dataDirectory().resolve("admin-token"), directory.resolve("copy-of-admin-token"));
 
         succeeds("status --nodes-only --wait");
@@ -116,7 +116,7 @@ final class SamplePoliciesE2E {
         paste(Page.KUBERNETES.block(OUTER_ADDRESSES, 1), directory);
         paste(Page.KUBERNETES.block(OUTER_ADDRESSES, 1), directory);
         startNode("policy/access.properties");
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
 
         String asInAPod = " --credentials ns/tools.yml --tls-ca ca.pem";
         for (String command : List.of(

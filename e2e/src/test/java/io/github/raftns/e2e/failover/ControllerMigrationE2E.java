@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -132,13 +132,13 @@ final class ControllerMigrationE2E {
         repeatUntil("orders", traffic, commands.remove());
         long drained = System.currentTimeMillis();
         await("the producer to leave")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(() -> AgentScenario.sendsSince(traffic.producer(), "orders", drained).stream()
                         .anyMatch(Send::failed));
         repeatUntil(" slave +yes +yes +0 B", traffic, commands.remove());
 
-        slave.process().terminate(PATIENCE);
-        master.process().terminate(PATIENCE);
+        slave.process().terminate(WAIT_LIMIT);
+        master.process().terminate(WAIT_LIMIT);
         repeatUntil("success", traffic, commands.remove());
 
         String deletion = commands.remove();
@@ -163,7 +163,7 @@ final class ControllerMigrationE2E {
     private static void repeatUntil(String pattern, GroupTraffic traffic, String command) {
         String[] words = command.substring(command.indexOf(' ') + 1).split(" ");
         await(command)
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(
                                 command.startsWith("bin/ns ")
@@ -177,7 +177,7 @@ final class ControllerMigrationE2E {
     /** Gives a stopped replica that has lost its messages a copy of another's store, as the page advises. */
     private static void replaceTheStore(StockBroker emptied, StockBroker inSync) throws Exception {
         emptied.wipeMessages();
-        inSync.process().terminate(PATIENCE);
+        inSync.process().terminate(WAIT_LIMIT);
         Command.run(
                 "bash",
                 "-ec",
@@ -198,7 +198,7 @@ final class ControllerMigrationE2E {
         group.awaitStatus("a group without a master", now -> now.getMasterId() == 0);
         assertThat(Ns.run(lab, cluster, "status").output()).contains("orders is held");
         await("the adoption")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(() -> Ns.run(lab, cluster, "failover", "adopt", "--all").code() == 0);
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -70,7 +70,7 @@ final class ControllerSideBySideE2E {
                 servers.addAll(List.of(first, second));
                 name = "first";
                 for (Socket server : servers) {
-                    await().atMost(PATIENCE)
+                    await().atMost(WAIT_LIMIT)
                             .until(() -> ask(server, ControllerCode.APPLY_BROKER_ID, claim(1, 0), "")
                                             .code()
                                     == 0);

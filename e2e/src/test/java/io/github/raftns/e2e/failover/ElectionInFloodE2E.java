@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,19 +52,19 @@ final class ElectionInFloodE2E {
             List<StockBroker> pair = traffic.group().brokers();
             StockBroker master = traffic.group().masterIn(traffic.group().awaitInSync());
             StockBroker slave = pair.get(1 - pair.indexOf(master));
-            HostPort leader = cluster.awaitLeader(PATIENCE).address();
+            HostPort leader = cluster.awaitLeader(WAIT_LIMIT).address();
 
             try (Load load = Load.connect(
                     cluster.nodes().stream().map(RaftnsNode::address).toList(), BROKERS)) {
                 FutureTask<FloodResult> flood =
                         new FutureTask<>(() -> load.flood(registrations, FloodTiming.STOCK, new CompletableFuture<>()));
                 new Thread(flood, "flood").start();
-                await("the first broker of the flood").atMost(PATIENCE).until(() -> routedOfTheFlood(leader) > 0);
+                await("the first broker of the flood").atMost(WAIT_LIMIT).until(() -> routedOfTheFlood(leader) > 0);
 
                 LOG.info("killing the master");
                 master.process().kill();
                 await("the new master's route")
-                        .atMost(PATIENCE)
+                        .atMost(WAIT_LIMIT)
                         .untilAsserted(
                                 () -> assertThat(route(leader, traffic.group().name()))
                                         .containsPattern("0\"?:\""
@@ -95,6 +95,6 @@ final class ElectionInFloodE2E {
     }
 
     private static String route(HostPort node, String topic) throws IOException {
-        return RawClient.route(node, topic, PATIENCE).body();
+        return RawClient.route(node, topic, WAIT_LIMIT).body();
     }
 }

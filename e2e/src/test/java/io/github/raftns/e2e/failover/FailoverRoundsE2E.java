@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
@@ -92,7 +92,7 @@ final class FailoverRoundsE2E {
                                 traffic.group().brokers().stream().map(StockBroker::process))
                         .filter(process -> !process.isRunning())
                         .forEach(RestartableProcess::restart);
-                cluster.awaitReady(PATIENCE);
+                cluster.awaitReady(WAIT_LIMIT);
                 traffic.awaitSends();
                 traffic.group().awaitInSync();
             }
@@ -113,7 +113,7 @@ final class FailoverRoundsE2E {
         FailoverStatus before = group.awaitInSync();
         StockBroker master = group.masterIn(before);
         StockBroker slave = group.brokers().get(group.brokers().get(0) == master ? 1 : 0);
-        RestartableProcess leader = cluster.awaitLeader(PATIENCE).process();
+        RestartableProcess leader = cluster.awaitLeader(WAIT_LIMIT).process();
         switch (fault) {
             case MASTER_KILLED -> master.process().kill();
             case MASTER_PAUSED -> pauseUntilSendsWork(traffic, List.of(master.process()));

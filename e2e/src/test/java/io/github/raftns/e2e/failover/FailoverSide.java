@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.failover.GroupProducer.Acknowledgement;
@@ -144,7 +144,7 @@ final class FailoverSide implements AutoCloseable {
         for (StockBroker broker : brokers()) {
             broker.awaitReady();
             await("the topic on " + broker.address())
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .pollInSameThread()
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> {

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -61,7 +61,7 @@ final class FailoverUpgradeE2E {
     /** The restart of a node must cause no election. */
     private static void upgrade(GroupTraffic traffic, RaftnsNode node) throws InterruptedException {
         int epoch = traffic.group().awaitInSync().getMasterEpoch();
-        node.process().terminate(PATIENCE);
+        node.process().terminate(WAIT_LIMIT);
         node.process().useClassPath(TestJvm.classPath());
         node.process().restart();
         Lifecycle.awaitVoters(traffic.cluster());
@@ -71,7 +71,7 @@ final class FailoverUpgradeE2E {
     }
 
     private static void replaceMaster(GroupTraffic traffic, RaftnsNode leader) throws InterruptedException {
-        traffic.cluster().transferLeadership(leader, PATIENCE);
+        traffic.cluster().transferLeadership(leader, WAIT_LIMIT);
         ControlledGroup group = traffic.group();
         FailoverStatus before = group.awaitInSync();
         StockBroker master = group.masterIn(before);
@@ -86,7 +86,7 @@ final class FailoverUpgradeE2E {
 
     private static List<String> releases(RaftnsCluster cluster) {
         return await("the release of every member")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(
                         () -> Lifecycle.awaitVoters(cluster).getMembersList().stream()
                                 .map(MemberSummary::getVersion)

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,7 +110,7 @@ final class FaultInjector {
         for (StockBroker broker : lagging) {
             long starts = broker.linesLogged(FIRST_LOG_LINES);
             broker.process().restart();
-            broker.awaitLogged(FIRST_LOG_LINES, starts + 1, PATIENCE);
+            broker.awaitLogged(FIRST_LOG_LINES, starts + 1, WAIT_LIMIT);
             broker.process().pause();
         }
         awaitWritableGroup();
@@ -122,14 +122,14 @@ final class FaultInjector {
         CompletableFuture.delayedExecutor(step.delayMillis(), TimeUnit.MILLISECONDS)
                 .execute(resumed);
         injectFault(step.during());
-        assertThat(resumed).succeedsWithin(PATIENCE);
+        assertThat(resumed).succeedsWithin(WAIT_LIMIT);
     }
 
     private void shutDown(List<RestartableProcess> masters) throws InterruptedException {
         masters.forEach(RestartableProcess::askToEnd);
         observer.awaitSuccessors();
         for (RestartableProcess master : masters) {
-            master.awaitEnd(PATIENCE);
+            master.awaitEnd(WAIT_LIMIT);
             master.restart();
         }
     }

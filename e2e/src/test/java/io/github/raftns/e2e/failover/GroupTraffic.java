@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.failover;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 
 import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
@@ -30,7 +30,7 @@ record GroupTraffic(Lab lab, RaftnsCluster cluster, ControlledGroup group, Stock
         Map<String, String> settings = new HashMap<>(more);
         settings.putAll(RaftnsNode.WITH_CONTROLLER);
         RaftnsCluster cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), settings, List.of(jvmFlags));
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         return cluster;
     }
 

@@ -45,7 +45,7 @@ final class AcknowledgedWrites implements AutoCloseable {
     /** Waits until this many more writes are acknowledged. */
     void awaitMore(int count) {
         int wanted = acknowledged.size() + count;
-        await(count + " more acknowledged writes").atMost(Lifecycle.PATIENCE).until(() -> {
+        await(count + " more acknowledged writes").atMost(Lifecycle.WAIT_LIMIT).until(() -> {
             if (writing.isDone()) {
                 writing.get(); // throws what ended it
             }

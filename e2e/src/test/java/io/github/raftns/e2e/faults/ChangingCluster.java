@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
@@ -69,7 +69,7 @@ final class ChangingCluster {
         RaftnsNode.Ports ports = takePorts(++lastId);
         Lifecycle.ns(lab, members, "member", "add", ports.peer(), "--replica");
         RaftnsNode node = start(ports);
-        members.awaitReady(PATIENCE);
+        members.awaitReady(WAIT_LIMIT);
         assertThat(Lifecycle.member(node.admin().members(), node).getHeldRole()).isNotEqualTo("voter");
         Lifecycle.ns(lab, members, "member", "promote", Integer.toString(node.id()));
         return node;
@@ -87,7 +87,7 @@ final class ChangingCluster {
     /** Removes a member, and waits until its process has exited. */
     void remove(RaftnsNode node) throws InterruptedException {
         Lifecycle.ns(lab, members, "member", "remove", Integer.toString(node.id()));
-        assertThat(node.process().awaitEnd(PATIENCE))
+        assertThat(node.process().awaitEnd(WAIT_LIMIT))
                 .as("%s", node.process().current())
                 .isEqualTo(Lifecycle.REFUSED_EXIT);
         members = members.without(node);

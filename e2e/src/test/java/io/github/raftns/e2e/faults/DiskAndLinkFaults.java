@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,7 +33,7 @@ record DiskAndLinkFaults(RaftnsCluster cluster, AcknowledgedWrites writes) {
         long applied = node.meters().appliedIndex();
         for (RaftnsNode other : cluster.without(node).nodes()) {
             await("node " + other.id() + " to note what the node holds")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> knowsThatItHolds(other, node, applied));
         }
 
@@ -58,9 +58,9 @@ record DiskAndLinkFaults(RaftnsCluster cluster, AcknowledgedWrites writes) {
         try (SmallDisk disk = new SmallDisk(node.dataDirectory())) {
             restart(node);
             if (asLeader) {
-                cluster.transferLeadership(node, PATIENCE);
+                cluster.transferLeadership(node, WAIT_LIMIT);
             }
-            await("a write to fail").atMost(PATIENCE).until(() -> {
+            await("a write to fail").atMost(WAIT_LIMIT).until(() -> {
                 disk.fill();
                 return node.readiness().contains("takes no writes");
             });
@@ -87,11 +87,11 @@ record DiskAndLinkFaults(RaftnsCluster cluster, AcknowledgedWrites writes) {
         Duration handover;
         try (TcpRelay relay = new TcpRelay(bound.port(), bound)) {
             restart(node);
-            cluster.transferLeadership(node, PATIENCE);
+            cluster.transferLeadership(node, WAIT_LIMIT);
 
             relay.silenceAll();
             long begun = System.nanoTime();
-            cluster.without(node).awaitLeader(PATIENCE);
+            cluster.without(node).awaitLeader(WAIT_LIMIT);
             handover = Duration.ofNanos(System.nanoTime() - begun);
             writes.awaitMore(PROGRESS);
             node.process().kill();

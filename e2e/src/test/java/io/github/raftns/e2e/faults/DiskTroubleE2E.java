@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
@@ -69,7 +69,7 @@ final class DiskTroubleE2E {
                     .isGreaterThanOrEqualTo(millis / 1e3);
 
             RaftnsNode former = nodes.killLeader();
-            nodes.cluster.awaitLeader(PATIENCE);
+            nodes.cluster.awaitLeader(WAIT_LIMIT);
             nodes.writes.awaitMore(2);
 
             assertThat(former.process().current().output().lines())
@@ -85,9 +85,9 @@ final class DiskTroubleE2E {
     @Test
     void aLeaderWithTheOnlySlowDiskHandsOverAtASnapshot() throws Exception {
         try (ObservedCluster nodes = startWithDelayableSyncs("fast", "10s")) {
-            RaftnsNode slow = nodes.cluster.awaitLeader(PATIENCE);
+            RaftnsNode slow = nodes.cluster.awaitLeader(WAIT_LIMIT);
             delaySyncs(slow, 2_000);
-            nodes.cluster.without(slow).awaitLeader(PATIENCE);
+            nodes.cluster.without(slow).awaitLeader(WAIT_LIMIT);
             nodes.writes.awaitMore(5);
 
             assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
@@ -97,13 +97,13 @@ final class DiskTroubleE2E {
     @Test
     void aFastNodeAndASlowOneElectALeader() throws Exception {
         try (ObservedCluster nodes = startWithDelayableSyncs("fast", "20m")) {
-            RaftnsNode leader = nodes.cluster.awaitLeader(PATIENCE);
+            RaftnsNode leader = nodes.cluster.awaitLeader(WAIT_LIMIT);
             delaySyncs(nodes.cluster.without(leader).nodes().get(0), 2_000);
             nodes.writes.awaitMore(5);
 
             nodes.killLeader();
 
-            nodes.cluster.awaitLeader(PATIENCE);
+            nodes.cluster.awaitLeader(WAIT_LIMIT);
             nodes.writes.awaitMore(2);
             assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
         }
@@ -142,7 +142,7 @@ final class DiskTroubleE2E {
 
             nodes.awaitAll("the route", node -> {
                 fillDisks();
-                return RawClient.route(node.address(), ObservedCluster.TOPIC, PATIENCE)
+                return RawClient.route(node.address(), ObservedCluster.TOPIC, WAIT_LIMIT)
                                 .code()
                         == ResponseCode.SUCCESS;
             });

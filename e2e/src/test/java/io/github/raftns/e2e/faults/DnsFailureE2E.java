@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 final class DnsFailureE2E {
     private static final List<String> NAMES = List.of("ns-1.lab", "ns-2.lab", "ns-3.lab");
     private static final String BROKER = "native-broker";
-    /** Two beats and some patience with a loaded machine. */
+    /** Two beats and some slack for a loaded machine. */
     private static final Duration HEARD_MAX = Duration.ofSeconds(15);
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -70,17 +70,17 @@ final class HostTroubleE2E {
                 nodes.assertRoutesFollowBroker("Second");
                 nodes.assertEveryNodeHasAnswered();
                 nodes.assertRecovered();
-                assertThat(nodes.cluster.nodes().get(0).process().terminate(PATIENCE))
+                assertThat(nodes.cluster.nodes().get(0).process().terminate(WAIT_LIMIT))
                         .isEqualTo(143);
 
                 RaftnsNode stopping = nodes.cluster.nodes().get(1);
                 stopping.process().askToEnd();
-                await().atMost(PATIENCE).until(() -> stopping.readiness().equals("does not answer"));
+                await().atMost(WAIT_LIMIT).until(() -> stopping.readiness().equals("does not answer"));
                 lab.startCommand("reader", List.of("cat", pipe.toString()))
                         .awaitLine(
                                 "a line that was queued at the exit",
                                 line -> line.contains("event=serving node=2"),
-                                PATIENCE);
+                                WAIT_LIMIT);
             }
         }
     }
@@ -120,7 +120,7 @@ final class HostTroubleE2E {
             }
 
             nodes.assertRoutesFollowBroker("Second");
-            nodes.cluster.awaitSnapshots(PATIENCE);
+            nodes.cluster.awaitSnapshots(WAIT_LIMIT);
 
             for (Socket client : earlier) {
                 client.getOutputStream()
@@ -156,7 +156,7 @@ final class HostTroubleE2E {
                 });
 
                 nodes.assertRoutesFollowBroker("Day" + days);
-                nodes.cluster.awaitSnapshots(PATIENCE);
+                nodes.cluster.awaitSnapshots(WAIT_LIMIT);
                 nodes.assertEveryNodeHasAnswered();
                 nodes.killLeader();
                 nodes.assertRecovered();
@@ -179,7 +179,7 @@ final class HostTroubleE2E {
             nodes.writes.awaitMore(100);
 
             nodes.assertEveryNodeHasAnswered();
-            assertThat(nodes.cluster.awaitLeader(PATIENCE).meters().removals()).isZero();
+            assertThat(nodes.cluster.awaitLeader(WAIT_LIMIT).meters().removals()).isZero();
             dns.recover();
             nodes.assertRecovered();
         }
@@ -194,16 +194,16 @@ final class HostTroubleE2E {
             limitThreads(nodes, "1");
 
             nodes.assertRoutesFollowBroker("Second");
-            nodes.cluster.awaitSnapshots(PATIENCE);
+            nodes.cluster.awaitSnapshots(WAIT_LIMIT);
             RaftnsNode former = nodes.killLeader();
             await("a thread that could not start")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> nodes.cluster.without(former).nodes().stream()
                             .flatMap(node -> node.process().current().output().lines().stream())
                             .anyMatch(line -> line.contains("Failed to start")));
             former.process().restart();
             await("the former leader to call the others")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> former.admin().members().getMembersCount() == 3);
 

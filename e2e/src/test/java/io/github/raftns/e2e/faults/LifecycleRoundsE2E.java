@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
 import static io.github.raftns.e2e.it.BrokerScenario.client;
 import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
@@ -101,7 +101,7 @@ final class LifecycleRoundsE2E {
                 }
                 // The leader goes each time, so the node that founded the cluster does not simply stay.
                 while (cluster.members().nodes().size() > 1) {
-                    cluster.remove(cluster.members().awaitLeader(PATIENCE));
+                    cluster.remove(cluster.members().awaitLeader(WAIT_LIMIT));
                     traffic.checkOnceSettled();
                 }
                 Lifecycle.verifyDeep(lab, cluster.members());

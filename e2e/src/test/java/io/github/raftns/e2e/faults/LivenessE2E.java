@@ -72,7 +72,7 @@ final class LivenessE2E {
     private static final Duration QUIET = Duration.ofSeconds(35);
 
     private static final Duration QUIET_TIMEOUT = Duration.ofMinutes(4);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration STOPPED = LivenessLab.ANNOUNCED.plusSeconds(3);
@@ -199,7 +199,7 @@ final class LivenessE2E {
             if (node.id() == lab.leader().id()) {
                 continue;
             }
-            lab.cluster().transferLeadership(node, PATIENCE);
+            lab.cluster().transferLeadership(node, WAIT_LIMIT);
             transfers++;
             // gives the new leader time for heartbeats and reports, and to misjudge a broker that it has not heard
             lab.goOn(Duration.ofSeconds(2));
@@ -229,9 +229,9 @@ final class LivenessE2E {
         if (round == 1) {
             createTopic(lab.broker(Role.MASTER), PAIRS_TOPIC);
         }
-        bothServe(PATIENCE);
+        bothServe(WAIT_LIMIT);
         lab.allAreIn();
-        await("no guard of a round before").atMost(PATIENCE).until(() -> guardIsOff(opened));
+        await("no guard of a round before").atMost(WAIT_LIMIT).until(() -> guardIsOff(opened));
         lab.awaitHeard(List.of(Role.FAR_4, Role.FAR_5, Role.GUARDED_A, Role.GUARDED_B), HEARD);
         long begun = System.nanoTime();
         long toldBefore = lab.broker(Role.SLAVE).linesLogged(told(1));
@@ -254,14 +254,14 @@ final class LivenessE2E {
                     since.put(role, System.nanoTime());
                     lab.broker(role).process().pause();
                 }
-                lab.routes().awaitOut(lab.addresses(silent), PATIENCE);
+                lab.routes().awaitOut(lab.addresses(silent), WAIT_LIMIT);
                 assertThat(RawClient.route(lab.leader().address(), LivenessLab.CLUSTER, ASK_TIMEOUT)
                                 .body())
                         .as("hung masters stay readable")
                         .contains(lab.address(Role.HUNG_4), lab.address(Role.HUNG_5));
                 theSlaveActs();
-                lab.broker(Role.SLAVE).awaitLogged(told(1), toldBefore + 1, PATIENCE);
-                await("the guard").atMost(PATIENCE).until(() -> !guardIsOff(begun));
+                lab.broker(Role.SLAVE).awaitLogged(told(1), toldBefore + 1, WAIT_LIMIT);
+                await("the guard").atMost(WAIT_LIMIT).until(() -> !guardIsOff(begun));
                 // the brokers stay cut off for longer than a fence would take
                 lab.goOn(FENCED_WITHIN.minus(since(begun)).plusSeconds(1));
             } finally {
@@ -277,7 +277,7 @@ final class LivenessE2E {
                 }
             }
             lab.allAreIn();
-            bothServe(PATIENCE);
+            bothServe(WAIT_LIMIT);
             pauses.end();
             StringBuilder said = new StringBuilder();
             for (Role role : silent) {
@@ -323,7 +323,7 @@ final class LivenessE2E {
                     lab.routes().latest(lab.address(Role.MASTER), false, since.get(Role.MASTER)),
                     LivenessLab.ANNOUNCED.plusSeconds(2));
         }
-        await("the guard's own end").atMost(PATIENCE).until(() -> guardIsOff(begun));
+        await("the guard's own end").atMost(WAIT_LIMIT).until(() -> guardIsOff(begun));
         assertThat(lab.events(begun).stream()
                         .filter(event -> event.name().equals("guard"))
                         .map(event -> event.line().replaceAll(".*state=(\\w+).*", "$1"))
@@ -351,7 +351,7 @@ final class LivenessE2E {
 
     private void theSlaveActs() {
         String inItsPlace = "\"brokerAddrs\":{\"0\":\"" + lab.address(Role.SLAVE) + "\"}";
-        awaitPairsRoute(body -> body.contains(inItsPlace) && body.contains("\"perm\":4"), PATIENCE);
+        awaitPairsRoute(body -> body.contains(inItsPlace) && body.contains("\"perm\":4"), WAIT_LIMIT);
     }
 
     private void bothServe(Duration timeout) {
@@ -384,7 +384,7 @@ final class LivenessE2E {
             lab.broker(role).process().kill();
         }
         try {
-            lab.routes().awaitOut(lab.addresses(killed), PATIENCE);
+            lab.routes().awaitOut(lab.addresses(killed), WAIT_LIMIT);
         } finally {
             for (Role role : killed) {
                 lab.broker(role).process().restart();
@@ -416,7 +416,7 @@ final class LivenessE2E {
         Duration successor;
         try {
             await("another leader")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> lab.cluster()
                             .leader()
                             .filter(other -> other.id() != leader.id())
@@ -474,7 +474,7 @@ final class LivenessE2E {
      */
     private void awaitRegisteredAgain() throws IOException {
         if (cut != null) {
-            lab.broker(Role.UNDIALABLE).awaitLogged(registeredWith(cut), registrations + 1, PATIENCE);
+            lab.broker(Role.UNDIALABLE).awaitLogged(registeredWith(cut), registrations + 1, WAIT_LIMIT);
         }
     }
 
@@ -518,7 +518,7 @@ final class LivenessE2E {
             stuck.close();
         }
         if (ended) {
-            leader.process().current().awaitExit(PATIENCE);
+            leader.process().current().awaitExit(WAIT_LIMIT);
             lab.diskOf(leader).awaitReleased();
             leader.process().restart();
         }
@@ -527,7 +527,7 @@ final class LivenessE2E {
         String last = "Stuck" + topics;
         for (RaftnsNode node : lab.cluster().nodes()) {
             await("node " + node.id() + " knows " + last)
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() ->
                             RawClient.route(node.address(), last, ASK_TIMEOUT).code() == 0);
@@ -564,10 +564,10 @@ final class LivenessE2E {
         lab.ready();
         Duration ready = since(restarted);
         try {
-            lab.routes().awaitOut(List.of(lab.address(killed)), PATIENCE);
+            lab.routes().awaitOut(List.of(lab.address(killed)), WAIT_LIMIT);
             // the broker is fenced after ten seconds of silence, and removed after ten seconds of refusals
             await("its removal")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> lab.events(restarted).stream()
                             .anyMatch(event -> event.name().equals("expiry")
                                     && event.line().contains("address=" + lab.address(killed) + " ")

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -45,7 +45,7 @@ final class LostMajorityE2E {
                     lab, 3, new ReadyzLeaderLookup(), Map.of("raft.withoutQuorum", "follow-brokers"));
             StockNameServer stock = StockNameServer.start(lab, VERSION);
             stock.awaitReady();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             String all = cluster.nameServers() + ";" + stock.address();
             StockBroker old = startBroker(lab, "broker-a", all);
             BrokerScenario.awaitTopic(cluster.nodes(), TOPIC);
@@ -81,8 +81,8 @@ final class LostMajorityE2E {
             assertThat(last.metricsText()).contains("raftns_isolation_closed_total 0");
 
             cluster.without(last).restartAll();
-            await("the end of the provisional routes").atMost(PATIENCE).until(() -> {
-                assertThat(RawClient.route(last.address(), TOPIC, PATIENCE).body())
+            await("the end of the provisional routes").atMost(WAIT_LIMIT).until(() -> {
+                assertThat(RawClient.route(last.address(), TOPIC, WAIT_LIMIT).body())
                         .contains(fresh.address().toString());
                 return last.metricsText().contains("raftns_routes_provisional 0");
             });
@@ -118,7 +118,7 @@ final class LostMajorityE2E {
 
     private static Send awaitSend(StockApplication producer, String broker) {
         return await("a message for " + broker)
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .until(
                         () -> producer.sends().stream()
                                 .filter(send -> !send.failed() && send.broker().equals(broker))

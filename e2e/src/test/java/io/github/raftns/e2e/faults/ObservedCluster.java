@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -77,7 +77,7 @@ final class ObservedCluster implements AutoCloseable {
         List<String> withShippedLog = new ArrayList<>(flags);
         withShippedLog.add("-Dlogback.configurationFile=logback.xml");
         cluster = RaftnsCluster.start(lab, places, new ReadyzLeaderLookup(), settings, withShippedLog);
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         startBroker("First");
         writes = new AcknowledgedWrites(cluster.nameServers());
         writes.awaitMore(5);
@@ -96,7 +96,7 @@ final class ObservedCluster implements AutoCloseable {
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
         ChildProcess broker = lab.start(brokerCluster, lab.directory(brokerCluster), program, Map.of());
-        broker.awaitLine("its registration", "READY"::equals, PATIENCE);
+        broker.awaitLine("its registration", "READY"::equals, WAIT_LIMIT);
         return broker;
     }
 
@@ -166,7 +166,7 @@ final class ObservedCluster implements AutoCloseable {
     }
 
     RaftnsNode killLeader() throws InterruptedException {
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         killed.add(leader);
         leader.process().kill();
         return leader;
@@ -180,7 +180,7 @@ final class ObservedCluster implements AutoCloseable {
     void awaitAll(String what, Condition condition) {
         for (RaftnsNode node : cluster.nodes()) {
             await(what + " at node " + node.id())
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> condition.isTrueOf(node));
         }
@@ -194,7 +194,7 @@ final class ObservedCluster implements AutoCloseable {
     /** Waits for some more lookups, and checks that each node has answered all so far, unless the test killed it. */
     void assertEveryNodeHasAnswered() {
         int wanted = rounds.get() + 10;
-        await("more lookups").atMost(PATIENCE).until(() -> rounds.get() >= wanted);
+        await("more lookups").atMost(WAIT_LIMIT).until(() -> rounds.get() >= wanted);
         assertThat(failedLookups).isEmpty();
     }
 
@@ -207,11 +207,11 @@ final class ObservedCluster implements AutoCloseable {
                 .forEach(RestartableProcess::restart);
         awaitAll("an open HTTP port", node -> !node.readiness().equals("does not answer"));
         writes.awaitMore(5);
-        long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
+        long applied = cluster.awaitLeader(WAIT_LIMIT).meters().appliedIndex();
         awaitAll(
                 "the latest writes",
                 node -> node.meters().values().getOrDefault("raftns_applied_index", 0.0) >= applied);
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         assertWithinPromise("the recovery", Duration.ofNanos(System.nanoTime() - ended), RECOVERY_TIME_MAX);
         killed.clear();
         assertThat(roundsWithoutAnswer)

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,14 +41,14 @@ final class PowerFailureE2E {
             List<NodePlace> places =
                     disks.stream().map(disk -> NodePlace.with(disk)).toList();
             RaftnsCluster cluster = RaftnsCluster.start(lab, places, new ReadyzLeaderLookup(), Map.of(), List.of());
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             try (AcknowledgedWrites writes = new AcknowledgedWrites(cluster.nameServers())) {
                 writes.awaitMore(20);
 
                 cutPower(cluster, disks);
                 cluster.restartAll();
 
-                cluster.awaitReady(PATIENCE);
+                cluster.awaitReady(WAIT_LIMIT);
                 writes.awaitMore(5);
                 assertThat(writes.lost(cluster)).isEmpty();
                 Lifecycle.verifyDeep(lab, cluster);
@@ -62,7 +62,7 @@ final class PowerFailureE2E {
         for (LoopDisk disk : disks) {
             Path image = disk.image();
             await("a copy during which the kernel has not written to " + image)
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> {
                         FileTime before = Files.getLastModifiedTime(image);
                         Command.run("cp", "--sparse=always", image.toString(), copyOf(disk));

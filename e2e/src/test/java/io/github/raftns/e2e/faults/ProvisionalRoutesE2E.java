@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +32,7 @@ final class ProvisionalRoutesE2E {
         try (Lab lab = Lab.open("provisional-routes")) {
             RaftnsCluster cluster = RaftnsCluster.start(
                     lab, 3, new ReadyzLeaderLookup(), Map.of("raft.withoutQuorum", "follow-brokers"));
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             RaftnsNode node = cluster.nodes().get(0);
             RestartableProcess other = cluster.nodes().get(1).process();
             String address = "127.0.0.1:" + lab.freePort();
@@ -47,22 +47,22 @@ final class ProvisionalRoutesE2E {
                             cluster.without(cluster.nodes().get(1))
                                     .without(cluster.nodes().get(2)),
                             "of-new")) {
-                await().atMost(PATIENCE).until(() -> send(broker, registration) == ResponseCode.SUCCESS);
-                routes.awaitIn(List.of(address), PATIENCE);
+                await().atMost(WAIT_LIMIT).until(() -> send(broker, registration) == ResponseCode.SUCCESS);
+                routes.awaitIn(List.of(address), WAIT_LIMIT);
                 long routed = System.nanoTime();
 
                 other.resume();
                 awaitGauge(node, "raftns_isolated", 0);
                 Lifecycle.keys(cluster);
                 other.pause();
-                await().atMost(PATIENCE).until(() -> send(broker, registration) == ResponseCode.SYSTEM_BUSY);
+                await().atMost(WAIT_LIMIT).until(() -> send(broker, registration) == ResponseCode.SYSTEM_BUSY);
                 awaitGauge(node, "raftns_isolated", 1);
-                assertThat(RawClient.route(node.address(), "of-new", PATIENCE).code())
+                assertThat(RawClient.route(node.address(), "of-new", WAIT_LIMIT).code())
                         .isZero();
 
                 other.resume();
                 await("the end of the provisional routes")
-                        .atMost(PATIENCE)
+                        .atMost(WAIT_LIMIT)
                         .until(() -> send(broker, registration) == ResponseCode.SUCCESS
                                 && node.meters().of("raftns_routes_provisional") == 0);
                 assertThat(routes.since(routed)).allMatch(RoutePoller.Change::in);
@@ -76,6 +76,6 @@ final class ProvisionalRoutesE2E {
     }
 
     private static void awaitGauge(RaftnsNode node, String name, long value) {
-        await(name).atMost(PATIENCE).until(() -> node.meters().of(name) == value);
+        await(name).atMost(WAIT_LIMIT).until(() -> node.meters().of(name) == value);
     }
 }

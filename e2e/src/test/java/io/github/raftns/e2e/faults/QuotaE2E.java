@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +27,7 @@ final class QuotaE2E {
     void aBrokerThatDiesAfterATopicWasDeletedLeavesNothingInTheQuota() throws Exception {
         try (Lab lab = Lab.open("quota")) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup());
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             RaftnsNode node = cluster.nodes().get(0);
             long empty = node.meters().of("raftns_table_bytes");
 
@@ -36,20 +36,20 @@ final class QuotaE2E {
                 broker.getOutputStream()
                         .write(SimulatedBrokers.registration("b", "127.0.0.1:" + lab.freePort(), "Lab"));
                 assertThat(RawClient.read(broker).code()).isZero();
-                assertThat(RawClient.ask(node.address(), RequestCode.DELETE_TOPIC, Map.of("topic", "of-b"), PATIENCE)
+                assertThat(RawClient.ask(node.address(), RequestCode.DELETE_TOPIC, Map.of("topic", "of-b"), WAIT_LIMIT)
                                 .code())
                         .isZero();
             }
 
             await("the expiry")
-                    .atMost(PATIENCE.multipliedBy(2))
+                    .atMost(WAIT_LIMIT.multipliedBy(2))
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> node.meters().of("raftns_brokers") == 0);
             assertThat(node.meters().of("raftns_table_bytes"))
                     .as("with the tombstone")
                     .isGreaterThan(empty);
             await("the purge")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> node.meters().of("raftns_table_bytes") == empty);
         }

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -89,12 +89,12 @@ final class RecoveryE2E {
         lost.forEach(node -> node.process().restart());
         for (RaftnsNode node : lost) {
             await("node " + node.id() + " to say what to do")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(node.readiness()).contains("ns recover"));
             assertThat(node.isReady()).isFalse();
         }
         await("the survivor to hear of the empty nodes")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(survivor.admin().members().getMembersList())
                         .filteredOn(member -> member.getState().equals("empty"))
                         .hasSameSizeAs(lost));
@@ -109,7 +109,7 @@ final class RecoveryE2E {
 
     private void awaitNoLeader() {
         await("the survivor to answer without a leader")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(
                         () -> survivor.admin().members(),

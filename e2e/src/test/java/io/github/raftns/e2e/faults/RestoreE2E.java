@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.NameServerClient;
@@ -61,7 +61,7 @@ final class RestoreE2E {
     void aCutOffOrAlteredBackupIsRefusedInOneLineAndTheWholeOneStillRestores() throws Exception {
         try (Lab lab = Lab.open("restore-refused")) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup());
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             try (NameServerClient client = NameServerClient.connect(cluster.nameServers())) {
                 Lifecycle.put(client, "in-backup");
             }
@@ -77,7 +77,7 @@ final class RestoreE2E {
 
             node.configure(Map.of("raft.restoreFrom", backup.toString()));
             node.process().restart();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             assertThat(Lifecycle.keys(cluster)).containsExactly("in-backup");
         }
     }
@@ -97,7 +97,7 @@ final class RestoreE2E {
                 "-c",
                 node.configFile().toString());
 
-        assertThat(run.code(PATIENCE)).as("%s", run.err()).isEqualTo(Lifecycle.REFUSED_EXIT);
+        assertThat(run.code(WAIT_LIMIT)).as("%s", run.err()).isEqualTo(Lifecycle.REFUSED_EXIT);
         // The Raft port is already open when the file is read, and its library writes a notice of its own.
         assertThat(run.err().stream().filter(line -> !line.startsWith("Sofa-Middleware-Log:")))
                 .singleElement()

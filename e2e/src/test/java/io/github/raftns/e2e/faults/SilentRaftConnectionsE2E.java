@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.FAULTS)
 @Timeout(300)
 final class SilentRaftConnectionsE2E {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(90);
 
     /** After about a minute, bolt would close the connections by itself. */
     private static final Duration BEFORE_BOLT_NOTICES = Duration.ofSeconds(40);
@@ -38,8 +38,8 @@ final class SilentRaftConnectionsE2E {
             List<LabNetwork.Host> hosts = List.of(network.host(), network.host(), network.host());
             RaftnsCluster cluster = RaftnsCluster.start(
                     lab, hosts.stream().map(NodePlace::on).toList(), new ReadyzLeaderLookup(), Map.of(), List.of());
-            cluster.awaitReady(PATIENCE);
-            RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
+            RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
             int follower = leader.id() % hosts.size();
 
             PacketFilter.dropPresentConnections(hosts, hosts.get(follower));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 final class ThousandBrokersE2E {
     private static final int BROKERS = 1_000;
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
     private final Figures figures = new Figures("thousand-brokers");
 
@@ -45,7 +45,7 @@ final class ThousandBrokersE2E {
         /** Waits for the report that follows this one by so many seconds. */
         Report later(ChildProcess brokers, long more) {
             return await("a later report")
-                    .atMost(PATIENCE.plusSeconds(more))
+                    .atMost(WAIT_LIMIT.plusSeconds(more))
                     .until(() -> latest(brokers), next -> next.seconds >= seconds + more);
         }
     }
@@ -54,11 +54,11 @@ final class ThousandBrokersE2E {
     void theirHeartbeatsWriteNothingAndAllAreRemovedWhenTheyAreKilledAtOnce() throws Exception {
         try (Lab lab = Lab.open("thousand-brokers", Duration.ofMinutes(20))) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup());
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
             long started = System.nanoTime();
             ChildProcess brokers = SimulatedBrokers.start(lab, cluster.nameServers(), BROKERS, "Simulated");
             brokers.awaitLine("registered brokers", "READY"::equals, Duration.ofMinutes(2));
-            await("heartbeats without a refusal").atMost(PATIENCE).until(() -> {
+            await("heartbeats without a refusal").atMost(WAIT_LIMIT).until(() -> {
                 Report first = Report.latest(brokers);
                 return first.later(brokers, 5).refused() == first.refused();
             });
@@ -71,11 +71,11 @@ final class ThousandBrokersE2E {
             long killed = System.nanoTime();
             brokers.kill();
 
-            await("the removal of all").atMost(PATIENCE).until(() -> removals(cluster, killed) >= BROKERS);
+            await("the removal of all").atMost(WAIT_LIMIT).until(() -> removals(cluster, killed) >= BROKERS);
             figures.time("killed at once", "all gone", Duration.ofNanos(System.nanoTime() - killed));
             figures.round("killed at once", 1, BROKERS + " brokers removed");
             await("the end of self-preservation")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> LogEvents.isSelfPreservationOff(cluster.events(killed)));
         }
     }

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.scale;
 
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.e2e.Lifecycle.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.bench.load.BrokerTable;
@@ -92,7 +92,7 @@ final class LifecycleTimesE2E {
         }
         long begun = System.nanoTime();
         cluster.restartAll();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         return since(begun);
     }
 

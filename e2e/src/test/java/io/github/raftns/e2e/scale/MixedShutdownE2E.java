@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.SCALE)
 @Timeout(600)
 final class MixedShutdownE2E {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
     private static final int NODES = 3;
     private static final int BROKERS = 300;
     private static final int TOPICS = 1_000;
@@ -61,11 +61,11 @@ final class MixedShutdownE2E {
         try (Lab lab = Lab.open("mixed-shutdown")) {
             RaftnsCluster cluster = start(lab);
             RaftnsNode former = cluster.nodes().get(0);
-            former.process().terminate(PATIENCE);
+            former.process().terminate(WAIT_LIMIT);
             former.process().useClassPath(formerClasses);
             former.process().restart();
-            cluster.awaitReady(PATIENCE);
-            cluster.makeLeader(cluster.nodes().get(leader), PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
+            cluster.makeLeader(cluster.nodes().get(leader), WAIT_LIMIT);
 
             registerAndShutDown(cluster);
 
@@ -76,7 +76,7 @@ final class MixedShutdownE2E {
 
     private static RaftnsCluster start(Lab lab) throws InterruptedException {
         RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup(), Map.of(), List.of("-Xmx1g"));
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         return cluster;
     }
 

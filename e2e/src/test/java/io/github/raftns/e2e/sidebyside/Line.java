@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class Line implements AutoCloseable {
     /** Longer than any server takes to answer, or to give a request up. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(15);
     /** How long a request waits for its answer before another is sent behind it. */
     private static final Duration HOPE = Duration.ofMillis(500);
     /**
@@ -35,7 +35,7 @@ final class Line implements AutoCloseable {
     Line(HostPort server) {
         this.server = server;
         try {
-            peer = RawPeer.connect(server.host(), server.port(), PATIENCE);
+            peer = RawPeer.connect(server.host(), server.port(), WAIT_LIMIT);
         } catch (IOException refused) {
             throw new UncheckedIOException(refused);
         }
@@ -49,7 +49,7 @@ final class Line implements AutoCloseable {
     Answer ask(Ask ask) {
         return exchange(() -> {
             int mine = send(ask);
-            return await(mine, -1, PATIENCE)
+            return await(mine, -1, WAIT_LIMIT)
                     .orElseThrow(() -> new IllegalStateException(server + " is silent about " + ask));
         });
     }
@@ -69,11 +69,11 @@ final class Line implements AutoCloseable {
                 return answer.orElseThrow();
             }
             int last = send(behind);
-            answer = await(mine, last, PATIENCE);
+            answer = await(mine, last, WAIT_LIMIT);
             if (answer.isEmpty()) {
                 answer = await(mine, -1, hopeful ? LATE : OVERTAKEN);
             } else {
-                await(last, -1, PATIENCE);
+                await(last, -1, WAIT_LIMIT);
             }
             return answer.orElse(Answer.SILENCE);
         });

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Group.SCALE)
 @Timeout(400)
 final class ThinLinksE2E {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(90);
     private static final LinkQuality LINK = LinkQuality.ofRoundTrip(Duration.ofMillis(30));
     private static final int SITES = 3;
     private static final int BROKERS = 30;
@@ -127,17 +127,17 @@ final class ThinLinksE2E {
         start(LINK.withMegabitsPerSecond(10));
         RaftnsNode current = cluster.nodes().get(0);
         for (RaftnsNode node : cluster.without(current).nodes()) {
-            node.process().terminate(PATIENCE);
+            node.process().terminate(WAIT_LIMIT);
             node.process().useClassPath(former);
             node.process().restart();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(WAIT_LIMIT);
         }
-        cluster.makeLeader(current, PATIENCE);
+        cluster.makeLeader(current, WAIT_LIMIT);
 
         assertFloodKeepsTheLeader("10 Mbit/s, followers of the former release", BROKERS, TOPICS);
 
-        cluster.transferLeadership(cluster.nodes().get(1), PATIENCE);
-        await().atMost(PATIENCE).until(() -> writes(current));
+        cluster.transferLeadership(cluster.nodes().get(1), WAIT_LIMIT);
+        await().atMost(WAIT_LIMIT).until(() -> writes(current));
         cluster.verify(lab);
     }
 
@@ -146,16 +146,16 @@ final class ThinLinksE2E {
     @ValueSource(ints = {100, 5 * TOPICS})
     void aLeaderWhoseEntriesAreDroppedIsReplacedAlthoughSmallPacketsPass(int topics) throws Exception {
         start(LINK.withMegabitsPerSecond(10));
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         PacketFilter.dropLarge(List.of(sites.get(leader.id() - 1)), sites);
 
         try (Load load = Load.connect(leader.address(), 1)) {
             FutureTask<FloodResult> registration = inBackground(() -> load.flood(
                     Frames.of(table(0, topics).registration()).sources(1),
-                    new FloodTiming(PATIENCE, Duration.ofSeconds(15), Duration.ofSeconds(15)),
+                    new FloodTiming(WAIT_LIMIT, Duration.ofSeconds(15), Duration.ofSeconds(15)),
                     new CompletableFuture<>()));
             await("the proposal")
-                    .atMost(PATIENCE)
+                    .atMost(WAIT_LIMIT)
                     .until(() -> leader.meters().of("raftns_registrations_in_flight") > 0);
             long begin = System.nanoTime();
             await("another leader")
@@ -164,7 +164,7 @@ final class ThinLinksE2E {
             FIGURES.round("entries of " + topics + " topics are dropped", 1, "replaced after " + since(begin));
             assertThat(registration.get().finished()).isFalse();
         }
-        assertThat(writes(cluster.awaitLeader(PATIENCE))).isTrue();
+        assertThat(writes(cluster.awaitLeader(WAIT_LIMIT))).isTrue();
     }
 
     @ParameterizedTest
@@ -174,16 +174,16 @@ final class ThinLinksE2E {
         ControlledGroup group = startGroup();
         StockBroker master = group.masterIn(group.awaitInSync());
         StockBroker slave = group.brokers().get(1 - group.brokers().indexOf(master));
-        long term = cluster.awaitTerm(PATIENCE);
+        long term = cluster.awaitTerm(WAIT_LIMIT);
 
         try (Load load = Load.connect(cluster.addresses(), BROKERS)) {
             FutureTask<FloodResult> flood = flood(load, BROKERS, TOPICS);
-            await("the first broker of the flood").atMost(PATIENCE).until(() -> routedOfTheFlood() > 0);
+            await("the first broker of the flood").atMost(WAIT_LIMIT).until(() -> routedOfTheFlood() > 0);
             long begin = System.nanoTime();
             master.process().kill();
             for (RaftnsNode node : cluster.nodes()) {
                 await("the new master's route")
-                        .atMost(PATIENCE)
+                        .atMost(WAIT_LIMIT)
                         .pollDelay(Duration.ZERO)
                         .untilAsserted(() -> assertThat(route(node, group.name()))
                                 .containsPattern("0\"?:\"" + Pattern.quote(slave.registeredAddress())));
@@ -198,7 +198,7 @@ final class ThinLinksE2E {
             assertThat(routed).isLessThan(BROKERS);
             assertThat(flood.get().finished()).isTrue();
         }
-        assertThat(cluster.awaitTerm(PATIENCE)).isEqualTo(term);
+        assertThat(cluster.awaitTerm(WAIT_LIMIT)).isEqualTo(term);
     }
 
     private void start(LinkQuality quality) throws InterruptedException {
@@ -232,13 +232,13 @@ final class ThinLinksE2E {
     }
 
     private FloodResult assertFloodKeepsTheLeader(String scenario, int brokers, int topics) throws Exception {
-        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
-        long term = cluster.awaitTerm(PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
+        long term = cluster.awaitTerm(WAIT_LIMIT);
         try (Load load = Load.connect(cluster.addresses(), brokers)) {
             FloodResult flood = flood(load, brokers, topics).get();
             FIGURES.round(scenario, 1, flood + ", " + leader.meters().appliedBytes() + " bytes of entries");
 
-            assertThat(cluster.awaitTerm(PATIENCE)).as("the term").isEqualTo(term);
+            assertThat(cluster.awaitTerm(WAIT_LIMIT)).as("the term").isEqualTo(term);
             assertThat(flood.finished()).isTrue();
             assertThat(flood.elapsed()).isLessThan(FloodTiming.STOCK.period().multipliedBy(2));
             return flood;
@@ -272,12 +272,12 @@ final class ThinLinksE2E {
     }
 
     private static String route(RaftnsNode node, String topic) throws IOException {
-        return RawClient.route(node.address(), topic, PATIENCE).body();
+        return RawClient.route(node.address(), topic, WAIT_LIMIT).body();
     }
 
     private static boolean writes(RaftnsNode node) throws IOException {
         Map<String, String> item = Map.of("namespace", "test", "key", "key", "value", "value");
-        return RawClient.ask(node.address(), RequestCode.PUT_KV, item, PATIENCE).code() == ResponseCode.SUCCESS;
+        return RawClient.ask(node.address(), RequestCode.PUT_KV, item, WAIT_LIMIT).code() == ResponseCode.SUCCESS;
     }
 
     private static Duration since(long nanos) {

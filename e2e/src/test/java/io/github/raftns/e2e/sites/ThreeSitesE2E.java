@@ -58,7 +58,7 @@ final class ThreeSitesE2E {
     private static final int SITES = 3;
     private static final String STOCK = "stock";
     private static final String RAFTNS = "raftns";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(3);
     private static final Duration POLL_PERIOD = Duration.ofSeconds(30);
     /** A fence, and then a poll of every client. */
     private static final Duration FAULT_LENGTH = Duration.ofSeconds(50);
@@ -168,7 +168,7 @@ final class ThreeSitesE2E {
         awaitAllBrokersInUse();
         long untilMillis = System.currentTimeMillis();
         await("every acknowledged message")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(
                                 allTraffic().flatMap(each -> each.begunBetween(0, untilMillis).lost().stream()))
@@ -183,11 +183,11 @@ final class ThreeSitesE2E {
     private void awaitCompleteRoutes() {
         await("all brokers at all servers")
                 .during(POLL_PERIOD)
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> {
                     for (HostPort server : NameServers.addressesOf(sides.values())) {
-                        String route = RawClient.route(server, topic(STOCK, 0), PATIENCE)
+                        String route = RawClient.route(server, topic(STOCK, 0), WAIT_LIMIT)
                                 .body();
                         assertThat(route).contains("broker-0", "broker-1", "broker-2");
                     }
@@ -198,7 +198,7 @@ final class ThreeSitesE2E {
     private void awaitAllBrokersInUse() {
         long now = System.currentTimeMillis();
         await("traffic through all brokers")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() ->
                         allTraffic().allMatch(each -> brokersRead(each.begunBetween(now, Long.MAX_VALUE)) == SITES));

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Activities implements AutoCloseable {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration WAIT_LIMIT = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(Activities.class);
 
@@ -49,7 +49,7 @@ final class Activities implements AutoCloseable {
     void runToEnd(String name, Duration period, Round round) throws InterruptedException {
         repeat(newTally(name), period, round);
         for (Thread thread : threads) {
-            thread.join(period.plus(PATIENCE).toMillis());
+            thread.join(period.plus(WAIT_LIMIT).toMillis());
         }
     }
 

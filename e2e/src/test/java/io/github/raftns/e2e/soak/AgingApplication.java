@@ -110,7 +110,7 @@ final class AgingApplication implements AutoCloseable {
         assertThat(ended).as("the consumers that have ended").isPositive();
         await("the agent to forget retired brokers and ended consumers")
                 .during(WITHOUT_DIALS)
-                .atMost(Lifecycle.PATIENCE)
+                .atMost(Lifecycle.WAIT_LIMIT)
                 .pollInterval(POLL)
                 .untilAsserted(() -> {
                     long dials = ProcessFiles.of(pid()).dialsTo(port);

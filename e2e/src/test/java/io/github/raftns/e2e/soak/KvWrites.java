@@ -68,7 +68,7 @@ final class KvWrites {
     /** Waits until this node itself has the last value of each key. */
     void awaitAllOn(RaftnsNode node) {
         await("the acknowledged values on node " + node.id())
-                .atMost(Lifecycle.PATIENCE)
+                .atMost(Lifecycle.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     for (String key : acknowledged.keySet()) {

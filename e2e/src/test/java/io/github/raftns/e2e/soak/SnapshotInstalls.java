@@ -59,7 +59,7 @@ final class SnapshotInstalls {
         pause.writeLock().lockInterruptibly();
         try {
             List<RaftnsNode> followers =
-                    cluster.without(cluster.awaitLeader(Activities.PATIENCE)).nodes();
+                    cluster.without(cluster.awaitLeader(Activities.WAIT_LIMIT)).nodes();
             installOn(followers.get(followers.size() - 1));
         } finally {
             pause.writeLock().unlock();
@@ -112,7 +112,7 @@ final class SnapshotInstalls {
 
     private static ConditionFactory waitFor(String what) {
         return await(what)
-                .atMost(Activities.PATIENCE)
+                .atMost(Activities.WAIT_LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .dontCatchUncaughtExceptions();

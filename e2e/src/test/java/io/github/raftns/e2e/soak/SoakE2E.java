@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.soak;
 
-import static io.github.raftns.e2e.soak.Activities.PATIENCE;
+import static io.github.raftns.e2e.soak.Activities.WAIT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -68,7 +68,7 @@ final class SoakE2E {
         lab = Lab.open("soak", LENGTH.plusHours(1));
         secured = SecuredCluster.start(lab, NODE_FLAGS);
         cluster = secured.cluster();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(WAIT_LIMIT);
         group = ControlledGroup.start(lab, secured.broker(TOPIC), 2, cluster.controllers())
                 .signingWith(SecuredCluster.OBSERVER);
         awaitBrokersInSync();
@@ -87,7 +87,7 @@ final class SoakE2E {
 
     @Test
     void resourcesLevelOffAndNoAcknowledgedWriteIsLost() throws Exception {
-        long firstTerm = cluster.awaitTerm(PATIENCE);
+        long firstTerm = cluster.awaitTerm(WAIT_LIMIT);
         try (NameServerClient client = secured.newClient();
                 AgingApplication aging = new AgingApplication(lab, secured, client);
                 Activities activities = new Activities(LENGTH)) {
@@ -161,8 +161,8 @@ final class SoakE2E {
 
     private void transferLeadership(int round) {
         boolean leads =
-                cluster.awaitLeader(PATIENCE).id() == secured.nodeFor(round).id();
-        cluster.transferLeadership(secured.nodeFor(leads ? round + 1 : round), Lifecycle.PATIENCE);
+                cluster.awaitLeader(WAIT_LIMIT).id() == secured.nodeFor(round).id();
+        cluster.transferLeadership(secured.nodeFor(leads ? round + 1 : round), Lifecycle.WAIT_LIMIT);
     }
 
     private void failOver() throws InterruptedException {
@@ -182,7 +182,7 @@ final class SoakE2E {
     /** A stock broker exits if its start fails, which a timeout on a busy machine can cause. */
     private void awaitBrokersInSync() {
         await("both brokers to be in sync")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptionsInstanceOf(IOException.class)
@@ -256,7 +256,7 @@ final class SoakE2E {
         Path key =
                 StockCredentials.write(SecuredCluster.OBSERVER, secured.files().resolve("observer.yml"));
         await("equal states")
-                .atMost(PATIENCE)
+                .atMost(WAIT_LIMIT)
                 .pollInSameThread()
                 .untilAsserted(() -> Lifecycle.ns(lab, cluster, "verify", "--deep", "--credentials", key.toString()));
     }

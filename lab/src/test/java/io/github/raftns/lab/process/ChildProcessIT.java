@@ -23,7 +23,7 @@ final class ChildProcessIT {
 
     @Test
     void aChildEndsItselfWhenItsParentIsGone() throws Exception {
-        ChildProcess child = patience(TIMEOUT);
+        ChildProcess child = withLifetime(TIMEOUT);
         child.awaitLine("READY", "READY"::equals, TIMEOUT);
         child.abandon();
         assertThat(child.awaitExit(TIMEOUT)).isEqualTo(ChildMain.PARENT_GONE);
@@ -31,7 +31,7 @@ final class ChildProcessIT {
 
     @Test
     void aChildEndsItselfWhenItsLifetimeIsOver() throws Exception {
-        ChildProcess child = patience(Duration.ofSeconds(1));
+        ChildProcess child = withLifetime(Duration.ofSeconds(1));
         assertThat(child.awaitExit(TIMEOUT)).isEqualTo(ChildMain.LIFETIME_OVER);
     }
 
@@ -45,7 +45,7 @@ final class ChildProcessIT {
 
     @Test
     void aPausedChildCanBeKilled() throws Exception {
-        ChildProcess child = patience(TIMEOUT);
+        ChildProcess child = withLifetime(TIMEOUT);
         child.awaitLine("READY", "READY"::equals, TIMEOUT);
         child.pause();
         child.kill();
@@ -54,7 +54,7 @@ final class ChildProcessIT {
 
     @Test
     void aPausedChildGoesOnWhenThePauseEnds() throws Exception {
-        ChildProcess child = patience(TIMEOUT);
+        ChildProcess child = withLifetime(TIMEOUT);
         child.awaitLine("READY", "READY"::equals, TIMEOUT);
         child.pause();
         // it cannot notice while it is stopped, and must once it goes on
@@ -80,7 +80,7 @@ final class ChildProcessIT {
         assertThat(Files.readAllLines(directory.resolve("child.log"))).containsExactly("out", "err");
     }
 
-    private ChildProcess patience(Duration lifetimeMax) {
+    private ChildProcess withLifetime(Duration lifetimeMax) {
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), IdleChild.class.getName(), List.of());
         // the guard inside gets the short life, the one outside a longer one, so that each is seen to work by itself

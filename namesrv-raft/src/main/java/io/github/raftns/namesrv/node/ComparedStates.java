@@ -34,7 +34,7 @@ final class ComparedStates implements StateAudit, AutoCloseable {
 
     private final DigestHistory history;
     private final Timers timers;
-    private final TreeMap<Long, Marked> kept = new TreeMap<>(); // guarded by this
+    private final TreeMap<Long, Compared> kept = new TreeMap<>(); // guarded by this
 
     ComparedStates(DigestHistory history, Timers timers) {
         this.history = history;
@@ -42,15 +42,15 @@ final class ComparedStates implements StateAudit, AutoCloseable {
     }
 
     /** The view holds the whole route table, so nothing may reference this after it has been dropped. */
-    private record Marked(AppliedPoint point, StoreSnapshot rows, RowSource view, HandleCount handles) {}
+    private record Compared(AppliedPoint point, StoreSnapshot rows, RowSource view, HandleCount handles) {}
 
     /** Keeps the state at a comparison entry. It owns {@code rows}, and closes them when the state is dropped. */
     void keep(AppliedPoint point, StoreSnapshot rows, RouteView view) {
-        Marked marked =
-                new Marked(point, rows, view.rows(), new HandleCount("the state at " + point.index(), rows::close));
-        List<Marked> dropped = new ArrayList<>();
+        Compared compared =
+                new Compared(point, rows, view.rows(), new HandleCount("the state at " + point.index(), rows::close));
+        List<Compared> dropped = new ArrayList<>();
         synchronized (this) {
-            Marked before = kept.put(point.index().value(), marked);
+            Compared before = kept.put(point.index().value(), compared);
             if (before != null) {
                 dropped.add(before);
             }
@@ -59,14 +59,14 @@ final class ComparedStates implements StateAudit, AutoCloseable {
             }
         }
         dropped.forEach(one -> one.handles().close());
-        HandleCount own = marked.handles();
+        HandleCount own = compared.handles();
         timers.after(KEPT_FOR, () -> drop(point.index().value(), own));
     }
 
     /** Releases every snapshot. One that a recount is using is released when that ends. */
     @Override
     public void close() {
-        List<Marked> all;
+        List<Compared> all;
         synchronized (this) {
             all = new ArrayList<>(kept.values());
             kept.clear();
@@ -86,11 +86,11 @@ final class ComparedStates implements StateAudit, AutoCloseable {
 
     @Override
     public Optional<Recount> recount(long index) {
-        return using(index, marked -> {
-            List<StateDigest> rows = StateRows.recountByBucket(marked.rows());
-            List<StateDigest> view = viewBuckets(marked);
+        return using(index, compared -> {
+            List<StateDigest> rows = StateRows.recountByBucket(compared.rows());
+            List<StateDigest> view = viewBuckets(compared);
             return new Recount(
-                    marked.point().digest().toString(),
+                    compared.point().digest().toString(),
                     StateRows.sum(rows).toString(),
                     StateRows.sum(view).toString(),
                     texts(rows),
@@ -100,16 +100,16 @@ final class ComparedStates implements StateAudit, AutoCloseable {
 
     @Override
     public Optional<Bucket> bucket(long index, int bucket) {
-        return using(index, marked -> {
+        return using(index, compared -> {
             Map<String, Row> rows = new TreeMap<>();
-            StateRows.forEachDigest(marked.rows(), (key, digest) -> {
+            StateRows.forEachDigest(compared.rows(), (key, digest) -> {
                 if (StateRows.bucketOf(digest) == bucket) {
                     String text = StateRows.keyText(key);
                     rows.put(text, new Row(text, digest.toString()));
                 }
             });
             Map<String, Row> view = new TreeMap<>();
-            forEachViewRow(marked, (key, digest) -> {
+            forEachViewRow(compared, (key, digest) -> {
                 if (StateRows.bucketOf(digest) == bucket) {
                     String text = key.get();
                     view.put(text, new Row(text, digest.toString()));
@@ -119,26 +119,26 @@ final class ComparedStates implements StateAudit, AutoCloseable {
         });
     }
 
-    private <R> Optional<R> using(long index, Function<Marked, R> count) {
-        Marked marked;
+    private <R> Optional<R> using(long index, Function<Compared, R> count) {
+        Compared compared;
         synchronized (this) {
-            marked = kept.get(index);
-            if (marked == null) {
+            compared = kept.get(index);
+            if (compared == null) {
                 return Optional.empty();
             }
-            marked.handles().acquire();
+            compared.handles().acquire();
         }
         try {
-            return Optional.of(count.apply(marked));
+            return Optional.of(count.apply(compared));
         } finally {
-            marked.handles().release();
+            compared.handles().release();
         }
     }
 
     private void drop(long index, HandleCount own) {
         synchronized (this) {
-            Marked marked = kept.get(index);
-            if (marked == null || marked.handles() != own) {
+            Compared compared = kept.get(index);
+            if (compared == null || compared.handles() != own) {
                 return;
             }
             kept.remove(index);
@@ -146,9 +146,9 @@ final class ComparedStates implements StateAudit, AutoCloseable {
         own.close();
     }
 
-    private static List<StateDigest> viewBuckets(Marked marked) {
+    private static List<StateDigest> viewBuckets(Compared compared) {
         List<StateDigest> buckets = new ArrayList<>(Collections.nCopies(BUCKETS, StateDigest.EMPTY));
-        forEachViewRow(marked, (key, digest) -> {
+        forEachViewRow(compared, (key, digest) -> {
             int bucket = StateRows.bucketOf(digest);
             buckets.set(bucket, buckets.get(bucket).plus(digest));
         });
@@ -156,10 +156,10 @@ final class ComparedStates implements StateAudit, AutoCloseable {
     }
 
     /** Visits the key text and digest of each row that replies are made from. Events are read from the store. */
-    private static void forEachViewRow(Marked marked, BiConsumer<Supplier<String>, StateDigest> visitor) {
-        marked.view().forEach(put -> visitor.accept(() -> StateRows.keyText(put), StateRows.digestOf(put)));
+    private static void forEachViewRow(Compared compared, BiConsumer<Supplier<String>, StateDigest> visitor) {
+        compared.view().forEach(put -> visitor.accept(() -> StateRows.keyText(put), StateRows.digestOf(put)));
         StateRows.forEachHistoryDigest(
-                marked.rows(), (key, digest) -> visitor.accept(() -> StateRows.keyText(key), digest));
+                compared.rows(), (key, digest) -> visitor.accept(() -> StateRows.keyText(key), digest));
     }
 
     private static List<String> texts(List<StateDigest> digests) {

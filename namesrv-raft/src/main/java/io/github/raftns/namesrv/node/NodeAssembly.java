@@ -139,7 +139,7 @@ final class NodeAssembly {
     final LeadershipWatch leadership = new LeadershipWatch();
     final RaftReplication replication;
     final LeaderAge leaderAge;
-    final ComparedStates marked;
+    final ComparedStates compared;
 
     // Three clients, so that notifications, probes and status requests cannot use up each other's limits.
     private final RpcClient brokerClient;
@@ -246,7 +246,7 @@ final class NodeAssembly {
                         probe, new ReachableAddressFile(config.dataDirectory(), diskTime), notifier::ask),
                 metrics);
 
-        marked = new ComparedStates(replication.digests(), time);
+        compared = new ComparedStates(replication.digests(), time);
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         memberState = new MemberState(core.isolation()::isIsolated);
         space = new DiskSpaceMonitor(
@@ -364,7 +364,7 @@ final class NodeAssembly {
     }
 
     private Administration administration(AccessControl access) {
-        return new Administration(access, new ConfiguredNode(config), this::condition, context.admin(), marked);
+        return new Administration(access, new ConfiguredNode(config), this::condition, context.admin(), compared);
     }
 
     /** Collects the problems that {@code ns status} shows for this node. */

@@ -125,9 +125,9 @@ final class NodeRuntime implements RaftRuntime {
     private void startReplication() throws CannotRun {
         // Listen before replication starts: a listener is not told of earlier changes.
         parts.leadership.onChange(this::leadershipChanged);
-        toClose.push(parts.marked::close); // closed after replication, whose apply thread adds handles until it stops
+        toClose.push(parts.compared::close); // closed after replication, whose apply thread adds handles until it stops
         ViewPublisher publisher =
-                new ViewPublisher(parts.views, parts.marked, parts.notifier, parts.core, parts.storage, parts.context);
+                new ViewPublisher(parts.views, parts.compared, parts.notifier, parts.core, parts.storage, parts.context);
         try {
             if (readOnly) {
                 parts.replication.startReadOnly(publisher);

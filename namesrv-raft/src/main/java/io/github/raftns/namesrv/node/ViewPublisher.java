@@ -25,7 +25,7 @@ final class ViewPublisher implements StateListener {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
 
     private final RouteViewHolder views;
-    private final ComparedStates marked;
+    private final ComparedStates compared;
     private final BrokerNotifier notifier;
     private final NodeCore core;
     private final StorageWatch storage;
@@ -33,14 +33,14 @@ final class ViewPublisher implements StateListener {
 
     ViewPublisher(
             RouteViewHolder views,
-            ComparedStates marked,
+            ComparedStates compared,
             BrokerNotifier notifier,
             NodeCore core,
             StorageWatch storage,
             NodeContext node) {
         this.storage = storage;
         this.views = views;
-        this.marked = marked;
+        this.compared = compared;
         this.notifier = notifier;
         this.core = core;
         this.node = node;
@@ -84,8 +84,8 @@ final class ViewPublisher implements StateListener {
     }
 
     @Override
-    public void marked(AppliedPoint point, StoreSnapshot state) {
-        marked.keep(point, state, views.view());
+    public void compared(AppliedPoint point, StoreSnapshot state) {
+        compared.keep(point, state, views.view());
     }
 
     @Override

@@ -77,13 +77,13 @@ class AddressesIT {
                     .redirectOutput(directory.resolve("output").toFile())
                     .start();
             try {
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                         .until(() -> cluster.page(1, "/readyz"), page -> page.contains("late.test does not resolve"));
                 assertThat(cluster.httpStatus(1, "/livez")).isEqualTo(200);
 
                 Files.writeString(hosts, "127.0.0.1 late.test\n", StandardOpenOption.APPEND);
-                Cluster.await(Cluster.PATIENCE).until(() -> cluster.httpStatus(1, "/readyz") == 200);
+                Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.httpStatus(1, "/readyz") == 200);
             } finally {
                 node.destroyForcibly().waitFor();
             }
@@ -141,7 +141,7 @@ class AddressesIT {
             int moved = cluster.followers().get(0);
             String incarnation = operator.member(moved).getIncarnation();
             // With a recent contact on disk, a node that heard of no leader would serve its stale state.
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> Files.exists(cluster.dataDirectory(moved).resolve("leader-contact")));
             cluster.kill(moved);
             items.put(cluster.leader(), "meanwhile");
@@ -149,7 +149,7 @@ class AddressesIT {
             cluster.files().move(moved, "127.0.0.1");
             cluster.startUnreachable(moved);
             cluster.awaitWaiting(moved, "new address");
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .during(MAX_STALENESS.multipliedBy(2))
                     .until(() -> !cluster.readiness(moved).ready());
 

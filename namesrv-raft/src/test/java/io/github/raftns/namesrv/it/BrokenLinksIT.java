@@ -32,7 +32,7 @@ class BrokenLinksIT {
 
             cluster.others(former).forEach(node -> items.put(node, "through " + node));
             assertThat(cluster.leader()).isNotEqualTo(former);
-            Cluster.await(Cluster.PATIENCE.plusMinutes(1))
+            Cluster.await(Cluster.WAIT_LIMIT.plusMinutes(1))
                     .untilAsserted(() -> assertThat(cluster.status(former).getWarningsList())
                             .anyMatch(line -> line.contains("cannot call this node")));
             assertThat(cluster.status(former).getTroublesList()).noneMatch(line -> line.contains("cannot call"));
@@ -58,7 +58,7 @@ class BrokenLinksIT {
             items.assertAllOn(learner);
 
             cluster.kill(1);
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() ->
                             assertThat(cluster.status(learner).getLeaderId()).isEmpty());
         }

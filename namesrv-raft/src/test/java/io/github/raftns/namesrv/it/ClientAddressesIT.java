@@ -51,7 +51,7 @@ class ClientAddressesIT {
                 .map(node -> cluster.member(node).remoting().toString())
                 .collect(Collectors.joining(";"));
         for (int reader : readers) {
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(cluster.page(reader, "/rocketmq/nsaddr"))
                             .as("list of node " + reader)
                             .isEqualTo(expected));

@@ -64,7 +64,7 @@ class ClientsIT {
                         "127.0.1.2 application GO #317 - 1 1 -",
                         "127.0.1.3 broker JAVA 4.7.1 - 1 1 -",
                         "127.0.1.4 raftns JAVA - - 2 1 -");
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(new Operator(cluster).run("clients", "--search", "go"))
                         .contains("127.0.1.2", "1 unused, 3 from applications, 0 with the agent")
                         .doesNotContain("JAVA"));
@@ -80,7 +80,7 @@ class ClientsIT {
         assertThat(rows()).containsExactly("127.0.1.1 application JAVA 4.7.1 0.3.0 1 1 -");
 
         application.close();
-        Cluster.await(Cluster.PATIENCE).until(() -> rows().isEmpty());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> rows().isEmpty());
     }
 
     @Test
@@ -150,7 +150,7 @@ class ClientsIT {
             check(connect("127.0.1.1", node), "0.3.0");
             send(connect("127.0.1.2", node), RequestCode.CLUSTER_INFO, "JAVA", V4_7_1, "");
         }
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(
                         () -> assertThat(cluster.page(1, "/api/clients?limit=1").replace('"', '\''))
                                 .contains(
@@ -160,7 +160,7 @@ class ClientsIT {
 
         cluster.kill(3);
 
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(cluster.page(1, "/api/clients").replace('"', '\''))
                         .contains("'nodes':['1','2'],'missing':[{'nodeId':'3'", "does not answer"));
         assertThat(new Operator(cluster).fail("clients")).contains("127.0.1.2", "the clients of node 3");
@@ -172,7 +172,7 @@ class ClientsIT {
         Broker broker = cluster.broker("b").withTopics("orders");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.knows(node, "orders"));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.knows(node, "orders"));
         }
         EncodedBody route = cluster.route("orders");
         RawConnection first = connect("127.0.1.1", 1);
@@ -187,7 +187,7 @@ class ClientsIT {
         assertThat(operator.run("clients")).contains(sentence).doesNotContain("made-up");
         assertThat(operator.run("explain", "orders")).contains("avoided: b", sentence);
         for (String page : List.of("/api/problems", "/api/explain?topic=orders")) { // they leave out a slow member
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(cluster.page(3, page)).contains(sentence));
         }
         assertThat(cluster.page(1, "/metrics"))

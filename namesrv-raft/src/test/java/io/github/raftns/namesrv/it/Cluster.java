@@ -76,7 +76,7 @@ public final class Cluster implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
     /** Several lost elections in a row on a loaded machine; what takes longer is broken. */
-    static final Duration PATIENCE = ELECTION_TIMEOUT.multipliedBy(50);
+    static final Duration WAIT_LIMIT = ELECTION_TIMEOUT.multipliedBy(50);
 
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -93,7 +93,7 @@ public final class Cluster implements AutoCloseable {
     private final SystemTime time = new SystemTime("cluster-test-timer");
     private final Map<HeaderForm, RpcClient> clients = new EnumMap<>(HeaderForm.class);
     private final NodeConnector nativeClient =
-            new NodeConnector(PATIENCE.dividedBy(3), Optional.empty(), Optional.empty());
+            new NodeConnector(WAIT_LIMIT.dividedBy(3), Optional.empty(), Optional.empty());
     private final List<Broker> brokers = new ArrayList<>();
 
     private Cluster(NodeFiles files) {
@@ -201,7 +201,7 @@ public final class Cluster implements AutoCloseable {
      * knows.
      */
     int leader() {
-        return leader(PATIENCE);
+        return leader(WAIT_LIMIT);
     }
 
     private int leader(Duration timeout) {
@@ -223,7 +223,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Another than the given one leads, waited for. The old one may still believe that it does. */
     int leaderOtherThan(int old) {
-        return await(PATIENCE)
+        return await(WAIT_LIMIT)
                 .until(
                         () -> running.keySet().stream()
                                 .filter(node -> node != old && leads(node))
@@ -300,7 +300,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until the node refuses to go on, closes it as its process would, and returns the reason. */
     String awaitRefusal(int node) {
-        await(PATIENCE)
+        await(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(refusals)
                         .as("refusals, while node %d is %s", node, readiness(node))
                         .containsKey(node));
@@ -309,7 +309,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     void awaitReady(int node) {
-        await(PATIENCE)
+        await(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(readiness(node).ready())
                         .as("node %d is ready: %s, faults %s, refusals %s", node, readiness(node), faults, refusals)
                         .isTrue());
@@ -317,7 +317,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until {@code /readyz} gives a reason with these parts, and checks that the node has never served. */
     void awaitWaiting(int node, String... parts) {
-        await(PATIENCE).untilAsserted(() -> assertThat(page(node, "/readyz")).contains(parts));
+        await(WAIT_LIMIT).untilAsserted(() -> assertThat(page(node, "/readyz")).contains(parts));
         assertThat(httpStatus(node, "/readyz")).isEqualTo(503);
         assertThat(node(node).serving().toCompletableFuture())
                 .as("node " + node + " has served")
@@ -328,7 +328,7 @@ public final class Cluster implements AutoCloseable {
     /** Its port answers. */
     void awaitServing(int node) {
         try {
-            node(node).serving().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            node(node).serving().toCompletableFuture().get(WAIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException never) {
             throw new AssertionError("node " + node + " does not serve: " + readiness(node) + faults + refusals, never);
         } catch (InterruptedException interrupted) {
@@ -405,7 +405,7 @@ public final class Cluster implements AutoCloseable {
             TestNodes.replication(node(node))
                     .snapshotNow()
                     .toCompletableFuture()
-                    .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(WAIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException never) {
             throw new AssertionError("node " + node + " takes no snapshot", never);
         } catch (InterruptedException interrupted) {
@@ -436,7 +436,7 @@ public final class Cluster implements AutoCloseable {
     void stabilise() {
         numbers().forEach(this::awaitServing);
         // A node that heals or is promoted closes its port and gets a new Raft node.
-        await(PATIENCE).ignoreExceptionsInstanceOf(CompletionException.class).untilAsserted(() -> {
+        await(WAIT_LIMIT).ignoreExceptionsInstanceOf(CompletionException.class).untilAsserted(() -> {
             elections.pin(members(numbers()));
             List<NodeStatus> all = statuses();
             assertThat(all)
@@ -469,7 +469,7 @@ public final class Cluster implements AutoCloseable {
         long mark = ask(leader(), NodeConnection::logComparisonEntry).getIndex();
         List<RecountReply> recounts = new ArrayList<>();
         for (int node : numbers()) {
-            recounts.add(await(PATIENCE)
+            recounts.add(await(WAIT_LIMIT)
                     .until(() -> ask(node, connection -> connection.recount(mark)), RecountReply::getKnown));
         }
         String expected = recounts.get(0).getRowsDigest();
@@ -520,9 +520,9 @@ public final class Cluster implements AutoCloseable {
     /** Whether the node's effective configuration ({@code GET_NAMESRV_CONFIG}) has this line. */
     boolean shows(int node, String line) {
         IncomingResponse answer = clients.get(HeaderForm.JSON)
-                .connect(member(node).remoting(), PATIENCE)
+                .connect(member(node).remoting(), WAIT_LIMIT)
                 .thenCompose(connection -> connection
-                        .send(OutgoingRequest.of(RequestCode.READ_CONFIG, new TreeMap<>()), PATIENCE)
+                        .send(OutgoingRequest.of(RequestCode.READ_CONFIG, new TreeMap<>()), WAIT_LIMIT)
                         .whenComplete((reply, fault) -> connection.close()))
                 .join();
         String text = StandardCharsets.UTF_8.decode(answer.body().buffer()).toString();
@@ -533,9 +533,9 @@ public final class Cluster implements AutoCloseable {
     CompletableFuture<IncomingResponse> lookup(int node, String topic, HeaderForm form) {
         TreeMap<String, String> fields = new TreeMap<>(Map.of("topic", topic));
         return clients.get(form)
-                .connect(member(node).remoting(), PATIENCE)
+                .connect(member(node).remoting(), WAIT_LIMIT)
                 .thenCompose(connection -> connection
-                        .send(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields), PATIENCE)
+                        .send(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields), WAIT_LIMIT)
                         .whenComplete((answer, fault) -> connection.close()));
     }
 
@@ -584,7 +584,7 @@ public final class Cluster implements AutoCloseable {
 
     /** The first answer that the node gives, asked for from before it listens. */
     IncomingResponse firstAnswer(int node, String topic) {
-        return await(PATIENCE)
+        return await(WAIT_LIMIT)
                 .ignoreExceptionsMatching(fault ->
                         fault.getCause() instanceof RpcException rpc && rpc.kind() == RpcException.Kind.NOT_CONNECTED)
                 .until(() -> lookup(node, topic, HeaderForm.JSON).join(), answer -> true);

@@ -26,7 +26,7 @@ final class CommandLine {
         try {
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(Cluster.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(Cluster.WAIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new AssertionError("ns does not end; it said\n" + output);
             }
             return new Result(process.exitValue(), output);

@@ -55,7 +55,7 @@ class ConsoleIT {
     void aFollowerShowsTheMembersAndTheLeadersLeases() {
         int follower = cluster.followers().get(0);
         awaitPage(follower, "/api/cluster", "\"failuresTolerated\":1", "\"lag\":0", "\"role\":\"LEADER\"");
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(cluster.page(follower, "/api/brokers"))
                         .contains("\"fromLeader\":true")
                         .containsPattern("\"leaseLeftMillis\":[1-9]"));
@@ -152,7 +152,7 @@ class ConsoleIT {
     }
 
     private static String awaitPage(Cluster asked, int node, String path, String... parts) {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(asked.page(node, path)).contains(parts));
         return asked.page(node, path);
     }

@@ -62,11 +62,11 @@ class DivergenceIT {
         alter(node, 16);
         cluster.start(node);
         cluster.awaitServing(node);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(node, "raftns_alarms") > 0);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(node, "raftns_alarms") > 0);
 
         cluster.disk(node).delete("raft/log/CURRENT");
 
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.refuses(node));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.refuses(node));
         assertThat(cluster.dataDirectory(node).resolve("raft/saved-state")).doesNotExist();
         cluster.start(absent);
         cluster.healAndVerify();
@@ -85,7 +85,7 @@ class DivergenceIT {
         altered.forEach(cluster::start);
         for (int node : cluster.numbers()) {
             cluster.awaitServing(node);
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(cluster.status(node).getTroublesList())
                             .filteredOn(trouble -> trouble.contains("state digest"))
                             .hasSize(2));
@@ -109,7 +109,7 @@ class DivergenceIT {
         cluster.start(altered.get(0));
         cluster.healAndVerify();
         assertThat(cluster.route("Exact")).isEqualTo(route);
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> operator.run("status"));
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> operator.run("status"));
         operator.run("verify", "--deep");
     }
 

@@ -27,7 +27,7 @@ class EventsIT {
             assertThat(silent.register(follower).code()).isZero();
             ExplainRequest orders =
                     ExplainRequest.newBuilder().setTopic("Orders").build();
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(cluster.ask(follower, node -> node.explain(orders))
                                     .getFindingsList())
                             .extracting(Finding::getCause)
@@ -48,7 +48,7 @@ class EventsIT {
                     .filteredOn(event -> event.getDetail().contains("as a replica"))
                     .singleElement()
                     .satisfies(event -> assertThat(event.getRequester()).contains("127.0.0.1"));
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(log.messages(Level.INFO))
                             .as("a line from each of the three nodes that applied the registration")
                             .filteredOn(line -> line.matches(

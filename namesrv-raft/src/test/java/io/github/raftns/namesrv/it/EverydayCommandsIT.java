@@ -98,12 +98,12 @@ class EverydayCommandsIT {
         }
 
         String next() throws IOException {
-            Cluster.await(Cluster.PATIENCE).until(output::ready);
+            Cluster.await(Cluster.WAIT_LIMIT).until(output::ready);
             return output.readLine();
         }
 
         void awaitNote(String part) {
-            Cluster.await(Cluster.PATIENCE).until(() -> Files.readString(notes).contains(part));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> Files.readString(notes).contains(part));
         }
 
         void closePipe() throws IOException {

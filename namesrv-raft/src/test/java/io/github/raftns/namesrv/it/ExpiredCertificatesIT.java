@@ -34,7 +34,7 @@ class ExpiredCertificatesIT {
                     .isZero();
             cluster.stabilise();
             // Without this file, a node that starts and finds no leader does not serve.
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(cluster.numbers())
                             .allSatisfy(node -> assertThat(
                                             cluster.dataDirectory(node).resolve("leader-contact"))
@@ -60,17 +60,17 @@ class ExpiredCertificatesIT {
     private static void assertOnlyLookupsWork(Cluster cluster) {
         cluster.numbers().forEach(cluster::awaitServing);
         Operator operator = new Operator(cluster);
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
             assertThat(operator.fail("status")).contains("the certificate of the Raft port, which expired");
             assertThat(cluster.numbers()).noneMatch(cluster::leads);
         });
         // A node that has lost its leader closes its clients' connections once.
         Broker broker = cluster.broker("broker-a");
-        int code = Cluster.await(Cluster.PATIENCE)
+        int code = Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> broker.unregister(1).code(), any -> true);
         assertThat(code).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(CompletionException.class)
                 .until(() -> cluster.numbers().stream().allMatch(node -> cluster.knows(node, "Orders")));
     }

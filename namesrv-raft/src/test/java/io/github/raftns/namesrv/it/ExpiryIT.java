@@ -67,7 +67,7 @@ class ExpiryIT {
         int asked = cluster.others(old).get(0);
         Broker broker = cluster.broker("patient").silentAtMost(TIMEOUT).withTopics("Patient");
         assertThat(broker.register(asked).code()).isZero();
-        Cluster.await(Cluster.PATIENCE).until(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> {
             long left = leaseLeft(old, broker);
             return left >= 0 && left < TIMEOUT.toMillis() / 2;
         });
@@ -97,7 +97,7 @@ class ExpiryIT {
 
     /** On any node, so that no removal that comes too early is missed. */
     private void awaitGone(String topic) {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> cluster.numbers().stream().anyMatch(node -> !cluster.knows(node, topic)));
     }
 

@@ -44,7 +44,7 @@ class FailoverIT {
             Operator operator = new Operator(cluster);
             int follower = cluster.followers().get(0);
             try (StockConnection controller = connect(follower)) {
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, first.address())
                                 .isSuccess());
                 ask(controller, ControllerCode.APPLY_BROKER_ID, 2, second.address());
@@ -59,14 +59,14 @@ class FailoverIT {
                         .isZero();
                 assertThat(operator.run("failover", "status")).containsPattern("slave +yes");
                 assertThat(operator.fail("failover", "elect", "a", "7")).contains("a has no replica 7");
-                Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+                Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
                     ask(controller, RequestCode.HEARTBEAT, 1, first.address());
                     assertThat(operator.run("failover", "elect", "a", "1")).contains("is the master of a already");
                 });
                 assertThat(operator.run("failover", "adopt", "a")).contains("a is not held");
                 cluster.broker("a").at(first.address()).unregister(follower);
 
-                Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+                Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
                     ask(controller, RequestCode.HEARTBEAT, 2, second.address());
                     assertThat(operator.run("failover", "elect", "a", "2", "--json"))
                             .contains("an operator chose it");
@@ -83,7 +83,7 @@ class FailoverIT {
                     .contains("a is held because the cluster was restored or recovered");
             assertThat(cluster.counter(1, "raftns_failover_groups_held")).isOne();
             assertThat(operator.run("failover", "adopt", "a", "--master", "2")).contains("active");
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(operator.fail("failover", "status"))
                             .contains("a has no live master", second.address()));
         }
@@ -97,7 +97,7 @@ class FailoverIT {
             cluster.numbers().forEach(cluster::start);
             cluster.stabilise();
             try (StockConnection controller = connect(1)) {
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, first.address())
                                 .isSuccess());
                 ask(controller, RequestCode.HEARTBEAT, 1, first.address());
@@ -106,7 +106,7 @@ class FailoverIT {
                 Broker former = cluster.broker("a").at(first.address()).withTopics("orders");
                 former.register(1);
                 cluster.others(1).forEach(cluster::kill);
-                Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_routes_provisional") == 1);
+                Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(1, "raftns_routes_provisional") == 1);
 
                 ask(controller, RequestCode.HEARTBEAT, 2, second.address());
                 cluster.broker("a").at(second.address()).withTopics("orders").register(1);
@@ -132,7 +132,7 @@ class FailoverIT {
                 ask(idle, ControllerCode.GET_METADATA_INFO, 0, "");
 
                 CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(1));
-                Cluster.await(Cluster.PATIENCE).until(() -> cluster.refuses(1));
+                Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.refuses(1));
                 boolean controllerRefuses = Cluster.refuses(new HostPort("127.0.0.1", ports.get(0)));
                 stopped.join();
 
@@ -174,7 +174,7 @@ class FailoverIT {
     private static void recoverAtNodeOne(Cluster cluster, Operator operator) {
         String history = cluster.history(1);
         cluster.others(1).forEach(cluster::kill);
-        Cluster.await(Cluster.PATIENCE).until(() -> !cluster.leads(1));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> !cluster.leads(1));
         operator.run("recover", "--confirm", history, "--lost", "2,3");
         cluster.awaitReady(1);
     }
@@ -211,7 +211,7 @@ class FailoverIT {
             try (StockConnection controller = connect(follower);
                     StockConnection ofSlave =
                             new StockConnection(cluster.member(follower).remoting())) {
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, master.address())
                                 .isSuccess());
                 ask(controller, ControllerCode.APPLY_BROKER_ID, 2, slave.address());
@@ -227,7 +227,7 @@ class FailoverIT {
                 assertThat(memberGroup(ofSlave)).contains(slave.address());
 
                 cluster.others(follower).forEach(cluster::stop);
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .until(() -> cluster.counter(follower, "raftns_routes_provisional") == 1);
                 assertIsKeptApart(cluster, follower, starting.address(), slave.address());
                 assertThat(memberGroup(ofSlave)).contains(slave.address()).doesNotContain(starting.address());

@@ -57,7 +57,7 @@ class FailoverVisibilityIT {
     }
 
     private static void join(Cluster cluster, Replica master, Replica slave) throws IOException {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> master.ask(ControllerCode.APPLY_BROKER_ID).isSuccess());
         slave.ask(ControllerCode.APPLY_BROKER_ID);
         assertThat(master.ask(ControllerCode.ELECT_MASTER).code()).isZero();
@@ -125,7 +125,7 @@ class FailoverVisibilityIT {
     }
 
     private static void eventually(ThrowingRunnable assertions) {
-        Cluster.await(Cluster.PATIENCE).untilAsserted(assertions);
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(assertions);
     }
 
     /** Sends the requests of one replica of the name {@code a}, in its first epoch. */

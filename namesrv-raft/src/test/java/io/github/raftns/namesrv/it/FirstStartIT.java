@@ -33,7 +33,7 @@ class FirstStartIT {
 
             List<Future<Boolean>> firstAnswers = cluster.numbers().stream()
                     .map(node -> cluster.later(() -> {
-                        Cluster.await(Cluster.PATIENCE).until(() -> !cluster.refuses(node));
+                        Cluster.await(Cluster.WAIT_LIMIT).until(() -> !cluster.refuses(node));
                         return cluster.shows(node, "orderMessageEnable=true");
                     }))
                     .toList();
@@ -91,7 +91,7 @@ class FirstStartIT {
                     node -> operator.run("member", "add", cluster.member(node).toString()));
             items.healAndVerify();
             operator.assertAllVote();
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(operator.run("status")).doesNotContain("raft.peers"));
 
             cluster.kill(1);

@@ -76,7 +76,7 @@ class FollowBrokersIT {
         cluster.stabilise();
         assertThat(cluster.knows(1, "new")).isTrue();
         assertThat(cluster.knows(2, "new")).isFalse();
-        Cluster.await(Cluster.PATIENCE).until(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> {
             old.unregister(1);
             fresh.register(1);
             drained.register(1);
@@ -109,8 +109,8 @@ class FollowBrokersIT {
             fresh.unregister(1);
             cluster.others(1).forEach(cluster::start);
             Broker later = broker("later").withTopics("audit");
-            Cluster.await(Cluster.PATIENCE).until(() -> old.unregister(1).isSuccess() && !isProvisional());
-            Cluster.await(Cluster.PATIENCE).until(() -> later.register(1).isSuccess());
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> old.unregister(1).isSuccess() && !isProvisional());
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> later.register(1).isSuccess());
             awaitRoute(() -> routeAt(proxy, "audit"), "later");
         }
     }
@@ -167,19 +167,19 @@ class FollowBrokersIT {
         Broker broker = registered(broker("near").withTopics("orders"));
         cluster.stabilise();
         cluster.isolate(1);
-        Cluster.await(Cluster.PATIENCE).until(() -> broker.heartbeat(1).isSuccess() && isProvisional());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> broker.heartbeat(1).isSuccess() && isProvisional());
         int leader = cluster.leaderOtherThan(1);
-        Cluster.await(Cluster.PATIENCE).until(() -> broker.register(leader).isSuccess());
-        Cluster.await(Cluster.PATIENCE).until(() -> broker.unregister(leader).isSuccess());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> broker.register(leader).isSuccess());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> broker.unregister(leader).isSuccess());
         Broker far = broker("far").withTopics("audit");
-        Cluster.await(Cluster.PATIENCE).until(() -> far.register(leader).isSuccess());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> far.register(leader).isSuccess());
         assertThat(broker.heartbeat(1).isSuccess()).isTrue();
 
         cluster.heal();
         awaitRoute("audit", "far");
 
         assertThat(route("orders")).contains("near");
-        Cluster.await(Cluster.PATIENCE).until(() -> broker.register(1).isSuccess() && !isProvisional());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> broker.register(1).isSuccess() && !isProvisional());
     }
 
     private Broker broker(String name) {
@@ -194,7 +194,7 @@ class FollowBrokersIT {
     private void loseQuorum() {
         cluster.stabilise();
         cluster.others(1).forEach(cluster::kill);
-        Cluster.await(Cluster.PATIENCE).until(this::isProvisional);
+        Cluster.await(Cluster.WAIT_LIMIT).until(this::isProvisional);
     }
 
     private boolean isProvisional() {
@@ -225,7 +225,7 @@ class FollowBrokersIT {
 
     private static void awaitRoute(Callable<String> route, String broker) {
         Pattern name = Pattern.compile("\"brokerName\":\"(\\w+)");
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsMatching(
                         closed -> closed instanceof CompletionException || closed instanceof IOException)
                 .untilAsserted(

@@ -47,7 +47,7 @@ class ForcedRecoveryIT {
         List<Integer> wiped = cluster.others(survivor);
         wiped.forEach(cluster::kill);
         wiped.forEach(cluster::wipe);
-        Cluster.await(Cluster.PATIENCE).until(() -> !cluster.leads(survivor));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> !cluster.leads(survivor));
         wiped.forEach(cluster::start);
         wiped.forEach(node -> cluster.awaitWaiting(node, "the data directory is empty", "ns recover"));
 
@@ -76,7 +76,7 @@ class ForcedRecoveryIT {
         items.put(survivor, "before");
         List<Integer> lost = cluster.others(survivor);
         lost.forEach(cluster::kill);
-        Cluster.await(Cluster.PATIENCE).until(() -> !cluster.leads(survivor));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> !cluster.leads(survivor));
 
         assertThat(operator.fail("recover", "--confirm", history)).contains("--lost");
         operator.run("recover", "--confirm", history, "--lost", lost.get(0) + "," + lost.get(1));

@@ -43,7 +43,7 @@ class FreeSpaceIT {
             long term = cluster.readiness(leader).term();
 
             int back = leader;
-            Awaitility.await().atMost(Cluster.PATIENCE).pollInterval(SECOND).until(() -> {
+            Awaitility.await().atMost(Cluster.WAIT_LIMIT).pollInterval(SECOND).until(() -> {
                 if (cluster.leads(back) && cluster.readiness(back).term() == term) {
                     give(TestNodes.replication(cluster.node(back)));
                 }

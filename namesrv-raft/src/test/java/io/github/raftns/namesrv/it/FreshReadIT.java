@@ -96,7 +96,7 @@ class FreshReadIT {
                 .isZero();
         cluster.isolate(node);
         // from then on no connection is closed to move its client
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(node, "raftns_isolated") == 1);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(node, "raftns_isolated") == 1);
         try (StockConnection client = new StockConnection(cluster.member(node).remoting())) {
             assertThat(lookup(client, "Known", ReadFreshness.LOCAL).code()).isZero();
             assertThat(lookup(client, "Known", ReadFreshness.linearizable(SHORT))
@@ -108,7 +108,7 @@ class FreshReadIT {
                     .containsExactly(0, ResponseCode.BEHIND);
 
             cluster.heal();
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> lookup(client, "Unknown", ReadFreshness.LOCAL).code() == ResponseCode.TOPIC_NOT_EXIST);
         }
     }
@@ -139,7 +139,7 @@ class FreshReadIT {
         try (StockConnection client = new StockConnection(cluster.member(node).remoting())) {
             TreeMap<String, String> fields = new TreeMap<>(Map.of("namespace", "fresh", "key", key, "value", value));
             // a loaded machine may be without a leader for a moment
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> client.ask(RequestCode.PUT_KV, VERSION, fields, new byte[0])
                                     .code()
                             == ResponseCode.SUCCESS);
@@ -155,7 +155,7 @@ class FreshReadIT {
 
     /** Asked again while nobody leads, or the node is behind. */
     private IncomingResponse caughtUp(int node, String key, ReadFreshness freshness) {
-        return Cluster.await(Cluster.PATIENCE)
+        return Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> get(node, key, freshness), answer -> answer.code() != ResponseCode.BEHIND);
     }
 

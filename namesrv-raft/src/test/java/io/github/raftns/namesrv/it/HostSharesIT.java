@@ -65,7 +65,7 @@ class HostSharesIT {
         assertThat(connect(OTHER).add(OutgoingRequest.probe()).send()).isPresent();
 
         connections.get(0).close();
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> connect(greedy).add(OutgoingRequest.probe()).send().isPresent());
     }
 

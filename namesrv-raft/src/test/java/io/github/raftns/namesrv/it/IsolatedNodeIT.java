@@ -51,7 +51,7 @@ class IsolatedNodeIT {
             assertThat(lookup(idle, "Known").code()).isZero();
             cluster.isolate(node);
             // a request that is pending when the connections are closed: delayed for 2.5 s, then answered
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> cluster.status(node).getLeaderAgeMillis()
                             > MAX_STALENESS.minusMillis(1_500).toMillis());
             Future<IncomingResponse> pending = cluster.later(() -> waiting.ask(
@@ -99,7 +99,7 @@ class IsolatedNodeIT {
         assertThat(broker.register(node).code()).isZero();
         assertThat(broker.register(node).code()).isZero();
         cluster.isolate(node);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(node).getLeaderAgeMillis() > 1_000);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.status(node).getLeaderAgeMillis() > 1_000);
 
         Future<IncomingResponse> renewal = cluster.later(() -> broker.register(node));
         assertThat(renewal.get().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
@@ -121,7 +121,7 @@ class IsolatedNodeIT {
         long index = cluster.applied(cluster.leader());
 
         // on a machine so loaded that a leader is not heard for a second, renewals are doubtful for a moment
-        Cluster.await(Cluster.PATIENCE).until(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> {
             List<Double> forwards = forwards();
             for (int round = 0; round < 50; round++) {
                 renewInEveryWay(broker);

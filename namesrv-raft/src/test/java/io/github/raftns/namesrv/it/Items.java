@@ -27,7 +27,7 @@ final class Items {
     /** Writes an item through this node, and repeats that until it is acknowledged. */
     void put(int node, String key) {
         String value = "value of " + key;
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(
                         () -> ask(node, RequestCode.PUT_KV, Map.of("key", key, "value", value)),

@@ -73,7 +73,7 @@ class KeptRegistrationIT {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 Calls calls = calls(cluster);
                 BrokerRegistration registration = begin(calls, "First", "Second")) {
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> registration.status().phase() == RegistrationStatus.Phase.REGISTERED);
             Epoch epoch = registration.status().epoch();
             cluster.stabilise();
@@ -101,7 +101,7 @@ class KeptRegistrationIT {
             cluster.route("Third");
             assertThat(rows(cluster)).extracting(BrokerRow::getEpoch).containsExactly(epoch.index());
 
-            assertThat(registration.leave(Cluster.PATIENCE).join()).isEqualTo(Farewell.HEARD);
+            assertThat(registration.leave(Cluster.WAIT_LIMIT).join()).isEqualTo(Farewell.HEARD);
             assertThat(rows(cluster)).isEmpty();
             cluster.healAndVerify();
         }
@@ -109,7 +109,7 @@ class KeptRegistrationIT {
 
     private void outliveALease(Cluster cluster, BrokerRegistration registration, Epoch epoch) {
         long begin = time.nanoTime();
-        Cluster.await(Cluster.PATIENCE.multipliedBy(2)).until(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT.multipliedBy(2)).until(() -> {
             assertThat(registration.status().epoch()).isEqualTo(epoch);
             return time.nanoTime() - begin > SILENCE.toNanos()
                     && registration.status().acknowledgedAgo().orElseThrow().compareTo(SILENCE.dividedBy(2)) < 0;

@@ -53,7 +53,7 @@ class LeaderLossIT {
             writers.add(cluster.later(() -> acknowledged(broker, node, enough)));
         }
         long before = cluster.applied(old);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.applied(old) > before + 20);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.applied(old) > before + 20);
 
         Future<Void> killing = cluster.later(() -> {
             cluster.kill(old);
@@ -61,7 +61,7 @@ class LeaderLossIT {
         });
         int successor = cluster.leaderOtherThan(old);
         long index = cluster.applied(successor);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.applied(successor) > index + 5);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.applied(successor) > index + 5);
         enough.set(true);
         killing.get();
 
@@ -155,14 +155,14 @@ class LeaderLossIT {
         assertThat(cluster.knows(successor, "Onward")).isTrue();
 
         // Over HTTP, because the node closes its client connections once when it finds itself isolated.
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(old, "raftns_isolated") == 1);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(old, "raftns_isolated") == 1);
         assertThat(cluster.status(old).getLeaderAgeMillis()).isGreaterThanOrEqualTo(MAX_STALENESS.toMillis());
         List<CompletableFuture<IncomingResponse>> unsure = new ArrayList<>();
         for (HeaderForm form : HeaderForm.values()) {
             unsure.add(cluster.lookup(old, "Onward", form));
             unsure.add(cluster.lookup(old, "Nowhere", form));
         }
-        Cluster.await(Cluster.PATIENCE).until(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> {
             assertThat(cluster.lookup(old, "Known").body()).isEqualTo(before.body());
             return minority.isDone() && unsure.stream().allMatch(CompletableFuture::isDone);
         });

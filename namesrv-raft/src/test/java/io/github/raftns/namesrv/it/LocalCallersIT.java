@@ -144,7 +144,7 @@ class LocalCallersIT {
 
     private static Socket connect(String source, HostPort target) throws IOException {
         Socket socket = new Socket(target.host(), target.port(), InetAddress.getByName(source), 0);
-        socket.setSoTimeout((int) Cluster.PATIENCE.toMillis());
+        socket.setSoTimeout((int) Cluster.WAIT_LIMIT.toMillis());
         return socket;
     }
 }

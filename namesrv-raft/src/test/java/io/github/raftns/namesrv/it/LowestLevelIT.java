@@ -26,10 +26,10 @@ class LowestLevelIT {
         try (Cluster old = prepare("0.5.0");
                 Cluster recent = prepare("0.6.0")) {
             old.start(2);
-            old.awaitWaiting(2, "feature level 4", "waiting for a leader to raise it");
+            old.awaitWaiting(2, "feature level 4", "no leader to raise it");
 
-            recent.start(2);
-            recent.awaitServing(2);
+            recent.start(3); // JRaft allows each peer once in a JVM
+ recent.awaitServing(3);
 
             old.awaitWaiting(2, "feature level 4");
         }

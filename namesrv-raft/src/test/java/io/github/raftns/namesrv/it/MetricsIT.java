@@ -48,7 +48,7 @@ class MetricsIT {
             assertJraftHasMeasured(cluster, leader, running);
 
             cluster.kill(running);
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(
                             () -> assertThat(cluster.page(leader, "/metrics")).doesNotContain("raftns_follower_"));
         }
@@ -67,7 +67,7 @@ class MetricsIT {
             assertThat(cluster.broker("b").at(port.address()).register(1).code())
                     .isZero();
             // Only a broker that has answered a probe is fenced, and probes recur only after an answer.
-            Cluster.await(Cluster.PATIENCE).until(() -> port.pending().size() > 2);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> port.pending().size() > 2);
             port.answering(false);
 
             awaitValue(cluster, 1, "raftns_brokers_fenced", 1);
@@ -96,7 +96,7 @@ class MetricsIT {
                     .as(queue)
                     .isNotNaN();
         }
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
             for (String operation : List.of("append_log", "replicate", "apply")) {
                 assertThat(jraftCount(cluster, leader, "batch_entries", operation))
                         .as(operation)
@@ -124,7 +124,7 @@ class MetricsIT {
     }
 
     private static void awaitValue(Cluster cluster, int node, String series, double value) {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() ->
                         assertThat(cluster.counter(node, series)).as(series).isEqualTo(value));
     }

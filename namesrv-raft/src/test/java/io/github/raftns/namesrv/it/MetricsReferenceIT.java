@@ -57,7 +57,7 @@ class MetricsReferenceIT {
             cluster.broker("b").withTopics("orders").register(cluster.leader());
             ClientsIT.report(agent, "b", "b");
             System.gc();
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> cluster.page(cluster.leader(), "/metrics"), text -> text.contains("jvm_gc_pause"))
                     .lines()
                     .forEach(MetricsReferenceIT::read);

@@ -28,7 +28,7 @@ class MinimumIdNoticeIT {
                 ListeningBroker slave = new ListeningBroker().deafToProbes()) {
             Broker first = cluster.broker("b").at(master.address()).actingMaster();
             Broker second = cluster.broker("b").withId(1).at(slave.address()).actingMaster();
-            Cluster.await(Cluster.PATIENCE).until(() -> switchedOn(cluster));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> switchedOn(cluster));
 
             int leader = cluster.leader();
             int follower = cluster.others(leader).get(0);
@@ -44,7 +44,7 @@ class MinimumIdNoticeIT {
             assertThat(withoutOpaque(slave.next()))
                     .isEqualTo(request("\"minBrokerAddr\":\"" + slave.address()
                             + "\",\"minBrokerId\":\"1\",\"offlineBrokerAddr\":\"" + master.address() + '"'));
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(leader, NOTICES) == 2);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(leader, NOTICES) == 2);
             assertThat(cluster.counter(follower, NOTICES)).isZero();
 
             cluster.kill(leader);

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 @SuppressWarnings("FutureReturnValueIgnored") // what became of a beat is seen to where it ends
 final class NativeBroker implements AutoCloseable {
     /** How long it waits for a node before it leaves it. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -49,7 +49,7 @@ final class NativeBroker implements AutoCloseable {
     /** With its whole table; from then on it beats. */
     void register(int through, String... topics) {
         // a loaded machine may be without a leader for a moment
-        IncomingResponse answer = Cluster.await(Cluster.PATIENCE)
+        IncomingResponse answer = Cluster.await(Cluster.WAIT_LIMIT)
                 .until(
                         () -> say(through, RequestCode.REGISTER_BROKER, null, table(1, topics)),
                         IncomingResponse::isSuccess);
@@ -95,9 +95,9 @@ final class NativeBroker implements AutoCloseable {
     }
 
     private IncomingResponse say(int through, int code, String named, byte[] body) {
-        RpcConnection once = cluster.connect(through, Cluster.PATIENCE).join();
+        RpcConnection once = cluster.connect(through, Cluster.WAIT_LIMIT).join();
         try {
-            return once.send(OutgoingRequest.of(code, fields(named), EncodedBody.owning(body)), Cluster.PATIENCE)
+            return once.send(OutgoingRequest.of(code, fields(named), EncodedBody.owning(body)), Cluster.WAIT_LIMIT)
                     .join();
         } finally {
             once.close();
@@ -119,10 +119,10 @@ final class NativeBroker implements AutoCloseable {
         int through = node;
         CompletableFuture<RpcConnection> open = connection != null && connection.isOpen()
                 ? CompletableFuture.completedFuture(connection)
-                : cluster.connect(through, PATIENCE);
+                : cluster.connect(through, WAIT_LIMIT);
         open.thenCompose(used -> {
                     keep(through, used);
-                    return used.send(OutgoingRequest.of(RequestCode.HEARTBEAT, fields(epoch())), PATIENCE);
+                    return used.send(OutgoingRequest.of(RequestCode.HEARTBEAT, fields(epoch())), WAIT_LIMIT);
                 })
                 .whenComplete((answer, fault) -> {
                     if (fault != null || !answer.isSuccess()) {

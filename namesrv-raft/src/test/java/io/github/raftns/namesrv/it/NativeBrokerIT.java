@@ -99,12 +99,12 @@ class NativeBrokerIT {
 
             assertThat(broker.unregister(3).code()).isZero();
             assertThat(broker.update(1, 3, "Third").code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
-            Cluster.await(Cluster.PATIENCE).until(broker::isGone);
+            Cluster.await(Cluster.WAIT_LIMIT).until(broker::isGone);
 
             try (NativeBroker dying = new NativeBroker(cluster, "dying", "127.0.0.1:1", Duration.ofSeconds(3))) {
                 dying.register(2, "Last");
             }
-            Cluster.await(Cluster.PATIENCE).until(() -> rows(cluster).isEmpty());
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> rows(cluster).isEmpty());
             cluster.healAndVerify();
         }
     }
@@ -118,14 +118,14 @@ class NativeBrokerIT {
     }
 
     private static void awaitAway(int node, NativeBroker... brokers) {
-        Cluster.await(Cluster.PATIENCE).until(() -> Arrays.stream(brokers).noneMatch(broker -> broker.node() == node));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> Arrays.stream(brokers).noneMatch(broker -> broker.node() == node));
         awaitBeats(1, brokers);
     }
 
     private static void awaitBeats(int more, NativeBroker... brokers) {
         for (NativeBroker broker : brokers) {
             int before = broker.beats();
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+            Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
                 assertThat(broker.isGone()).as("removed").isFalse();
                 assertThat(broker.beats())
                         .as("beats; the last trouble was " + broker.trouble())

@@ -116,12 +116,12 @@ class NativeClientIT {
     @Test
     void theClusterViewShowsTheMembersTheLeaderAndTheirLag() {
         client.putKv("native", "view", "1");
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
             ClusterView view = client.cluster();
             assertThat(view.members()).hasSize(3);
             assertThat(view.leader().orElseThrow().id()).isEqualTo(Integer.toString(cluster.leader()));
             assertThat(view.nodes()).hasSize(3).allSatisfy(node -> {
-                assertThat(node.health()).isEqualTo(NodeHealth.WELL);
+                assertThat(node.health()).isEqualTo(NodeHealth.HEALTHY);
                 assertThat(view.lag(node)).isLessThan(10);
             });
         });
@@ -162,7 +162,7 @@ class NativeClientIT {
             int before = written.size();
             int leader = cluster.leader();
             cluster.kill(leader);
-            Cluster.await(Cluster.PATIENCE).until(() -> written.size() > before + 20);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> written.size() > before + 20);
             cluster.start(leader);
             cluster.awaitServing(leader);
         }

@@ -75,9 +75,9 @@ class OuterAddressesIT {
         operator.run("address", "set", "c", "c.example:10911", "mq.example:31911", "--force");
         cluster.stabilise();
         cluster.others(1).forEach(cluster::kill);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(1).getProvisionalRoutes());
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.status(1).getProvisionalRoutes());
         Broker late = cluster.broker("c").withTopics("orders");
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> late.register(1).isSuccess());
         assertThat(replies(outer(1))).contains("mq.example:31911");
@@ -267,7 +267,7 @@ class OuterAddressesIT {
 
         register("a", moved);
         for (int node : cluster.numbers()) {
-            Cluster.await(Cluster.PATIENCE).until(() -> replies(outer(node)).contains("MQ.example:30911"));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> replies(outer(node)).contains("MQ.example:30911"));
         }
         assertThat(operator.run("address", "list")).doesNotContain(A);
         assertThat(operator.run("events")).containsPattern("kv-deleted.*a@" + A).containsPattern("kv-put.*a@" + moved);
@@ -355,7 +355,7 @@ class OuterAddressesIT {
 
     private void awaitOuterReplies(List<Integer> nodes, UnaryOperator<String> fromInner) {
         for (int node : nodes) {
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+            Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
                 String inner = replies(cluster.member(node).remoting());
                 assertThat(inner).contains(A, B);
                 assertThat(replies(outer(node))).isEqualTo(fromInner.apply(inner));

@@ -117,7 +117,7 @@ class OuterPortIT {
         assertThat(served(RequestSigner.NONE)).isEmpty();
 
         ClientTls tls = new ClientTls(files.issue("root.example", Duration.ofDays(1)));
-        try (NodeConnector admin = new NodeConnector(Cluster.PATIENCE, Optional.of(tls), Optional.empty())) {
+        try (NodeConnector admin = new NodeConnector(Cluster.WAIT_LIMIT, Optional.of(tls), Optional.empty())) {
             KvKey item = new KvKey(new KvNamespace("tls"), "k");
             admin.call(outer, node -> node.putKv(item, new KvValue("v"))).join();
             assertThat(admin.call(outer, node -> node.kv(item)).join()).contains("v");
@@ -161,7 +161,7 @@ class OuterPortIT {
             outside.add(hold(outer));
             assertThat(countOpen(List.of(inside.get(i), outside.get(i)))).isEqualTo(2);
         }
-        Cluster.await(Cluster.PATIENCE).until(() -> countOpen(outside) <= CONNECTIONS_MAX);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> countOpen(outside) <= CONNECTIONS_MAX);
         assertThat(countOpen(inside)).isEqualTo(2 * CONNECTIONS_MAX);
     }
 
@@ -209,7 +209,7 @@ class OuterPortIT {
     @Test
     void fewWatchesOfOuterClientsMayWaitForTheWatchThread() throws IOException {
         usePolicy("off", Role.ADMIN);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_watched_topics") == 0);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.counter(1, "raftns_watched_topics") == 0);
         double sheds = cluster.counter(1, "raftns_outer_sheds_total");
         TestNodes.holdWorkersAndWatches(cluster.node(1), released);
 
@@ -217,7 +217,7 @@ class OuterPortIT {
 
         assertThat(cluster.counter(1, "raftns_outer_sheds_total")).isEqualTo(sheds + 1);
         released.complete(null);
-        Cluster.await(Cluster.PATIENCE).until(() -> watchAsManyAsAllowed(hold(outer)));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> watchAsManyAsAllowed(hold(outer)));
     }
 
     /** The admitted requests wait for a thread that is held, so the first reply is a rejection. */

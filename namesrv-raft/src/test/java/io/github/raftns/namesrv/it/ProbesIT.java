@@ -36,9 +36,9 @@ class ProbesIT {
             register("plain", plain);
             int nodes = cluster.numbers().size();
 
-            Cluster.await(Cluster.PATIENCE).until(() -> plain.pending().size() >= nodes + 2);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> plain.pending().size() >= nodes + 2);
 
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+            Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
                 String why = "cannot be fenced early: it would log every probe (ACL or enforced TLS)";
                 assertThat(brokers().lines().filter(line -> line.contains("cannot be fenced")))
                         .anyMatch(line -> line.contains(" acl ") && line.endsWith(why))
@@ -57,13 +57,13 @@ class ProbesIT {
     void aDeadBrokerLeavesTheRoutesThoughAnotherAnswersTheFirstProbeAtItsAddress() throws IOException {
         try (ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
             Broker dead = register("dead", port);
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> port.pending().size() >= cluster.numbers().size());
 
             dead.close();
             register("successor", port);
 
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> cluster.numbers().stream().noneMatch(node -> cluster.knows(node, "dead")));
             cluster.route("successor");
             assertThat(new Operator(cluster).run("status")).contains("1 broker is lost: dead at " + port.address());

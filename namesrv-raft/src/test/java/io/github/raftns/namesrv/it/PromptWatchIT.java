@@ -57,7 +57,7 @@ class PromptWatchIT {
                                 .code())
                         .isZero();
 
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .alias("the notification of change " + change)
                         .until(() -> notifiedIndex.get() > before);
             }
@@ -68,7 +68,7 @@ class PromptWatchIT {
 
     /** Starts a watch. The result follows the log index of the latest notification that named a changed topic. */
     private static AtomicLong watch(RpcClient client, HostPort node) throws Exception {
-        RpcConnection connection = client.connect(node, Cluster.PATIENCE).get();
+        RpcConnection connection = client.connect(node, Cluster.WAIT_LIMIT).get();
         AtomicLong notifiedIndex = new AtomicLong();
         CompletableFuture<Void> started = new CompletableFuture<>();
         connection.answerBy(RequestCode.ROUTES_CHANGED, request -> {
@@ -90,7 +90,7 @@ class PromptWatchIT {
                 .build()
                 .toByteArray());
         connection
-                .send(OutgoingRequest.of(RequestCode.WATCH, new TreeMap<>(), watch), Cluster.PATIENCE)
+                .send(OutgoingRequest.of(RequestCode.WATCH, new TreeMap<>(), watch), Cluster.WAIT_LIMIT)
                 .get();
         started.get();
         return notifiedIndex;

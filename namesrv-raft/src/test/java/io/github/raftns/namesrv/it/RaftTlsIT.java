@@ -74,7 +74,7 @@ class RaftTlsIT {
                     .as("of a non-member")
                     .isFalse();
 
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(
                             () -> assertThat(cluster.counter(1, "raftns_access_refusals_total{result=\"refused\"}"))
                                     .isEqualTo(5));
@@ -93,7 +93,7 @@ class RaftTlsIT {
                     2, "raft.tls.keyPath", files.file("stranger.example.key").toString());
             cluster.numbers().forEach(cluster::start);
 
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(
                             () -> assertThat(TestNodes.refusals(cluster.node(1)).recent())
                                     .anyMatch(line -> line.contains("the TLS handshake of the Raft port"))
@@ -145,7 +145,7 @@ class RaftTlsIT {
 
             restart(cluster, 2, "permissive");
             restart(cluster, 3, "permissive");
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(ns(cluster, "status")).doesNotContain("still plain"));
             for (int node : cluster.numbers()) {
                 restart(cluster, node, "enforcing");
@@ -226,7 +226,7 @@ class RaftTlsIT {
     private static Socket connect(Cluster cluster, SocketFactory sockets) throws IOException {
         Socket socket = sockets.createSocket(
                 InetAddress.getLoopbackAddress(), cluster.member(1).raft().port());
-        socket.setSoTimeout((int) Cluster.PATIENCE.toMillis());
+        socket.setSoTimeout((int) Cluster.WAIT_LIMIT.toMillis());
         return socket;
     }
 

@@ -25,7 +25,7 @@ final class RawConnection implements AutoCloseable {
 
     RawConnection(String from, HostPort node, HeaderForm form) throws IOException {
         this.form = form;
-        peer = new RawPeer(new Socket(node.host(), node.port(), InetAddress.getByName(from), 0), Cluster.PATIENCE);
+        peer = new RawPeer(new Socket(node.host(), node.port(), InetAddress.getByName(from), 0), Cluster.WAIT_LIMIT);
     }
 
     RawConnection add(byte[] bytes) {

@@ -69,7 +69,7 @@ final class RecordedGroups {
         FailoverRequest list = FailoverRequest.newBuilder()
                 .setKind(FailoverRequest.Kind.LIST_ALL)
                 .build();
-        return Cluster.await(Cluster.PATIENCE)
+        return Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> cluster.ask(node, connection -> connection.failover(list)), RecordedGroups::isServed)
                 .getGroupsList();
     }

@@ -37,7 +37,7 @@ final class RecordedState {
 
     /** Checks the master that is fenced in the data of 0.4.0, while no topic is named as unordered. */
     static void assertSilentMasterIsWritable(Cluster cluster, int node) {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(route(cluster, node, "Shared")).contains(queues("broker-d", 6)));
     }
 

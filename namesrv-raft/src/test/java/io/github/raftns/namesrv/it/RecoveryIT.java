@@ -106,7 +106,7 @@ class RecoveryIT {
         cluster.stabilise();
         int alone = cluster.followers().get(0);
         Path contact = cluster.dataDirectory(alone).resolve("leader-contact");
-        Cluster.await(Cluster.PATIENCE).until(() -> Files.exists(contact));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> Files.exists(contact));
         cluster.numbers().forEach(cluster::stop);
 
         long started = cluster.nanoTime();
@@ -125,7 +125,7 @@ class RecoveryIT {
 
         cluster.configure(alone, "raft.serveStaleFor", "0s");
         cluster.start(alone);
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> cluster.readiness(alone).why(), why -> why.contains("the last was heard"));
         assertThat(cluster.refuses(alone)).isTrue();
 

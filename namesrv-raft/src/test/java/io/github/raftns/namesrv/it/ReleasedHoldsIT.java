@@ -55,7 +55,7 @@ class ReleasedHoldsIT {
                 .isZero();
         assertThat(route("needless")).contains("\"0\":\"127.9.0.31:9896\"");
 
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
             heartbeat("needless", 2, "127.9.0.32:9896", 2);
             assertThat(route("needless")).contains("\"0\":\"127.9.0.32:9896\"");
         });
@@ -69,7 +69,7 @@ class ReleasedHoldsIT {
     @Test
     void aHoldForAForeignEpochEndsOnceNoReplicasLogHasAHigherEpochThanTheGroup() throws IOException {
         startOnTheDataOf("0.3.0");
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT).untilAsserted(() -> {
             heartbeat("foreign", 1, "127.9.0.41:9896", 1);
             heartbeat("foreign", 2, "127.9.0.42:9896", 1);
             assertThat(group("foreign").getHeld()).isFalse();

@@ -42,7 +42,7 @@ class ReleasedJsonIT {
             for (int line = 0; line < lines.size(); line += 2) {
                 String request = lines.get(line);
                 Set<String> released = fields(lines.get(line + 1));
-                Cluster.await(Cluster.PATIENCE)
+                Cluster.await(Cluster.WAIT_LIMIT)
                         .untilAsserted(() -> assertThat(fields(ask(cluster, request)))
                                 .as(request)
                                 .containsAll(released));

@@ -72,7 +72,7 @@ class ReportedProblemsIT {
         Process node = mqnamesrv(output, "-c", file.toString());
         try {
             // A new JVM needs seconds of CPU time, and shares the cores with the clusters of other tests.
-            Cluster.await(Cluster.PATIENCE.multipliedBy(4))
+            Cluster.await(Cluster.WAIT_LIMIT.multipliedBy(4))
                     .untilAsserted(() -> assertThat(output).content().contains("boot success"));
             assertThat(Files.readAllLines(output))
                     .filteredOn(line -> line.contains("enableControllerInNamesrv"))
@@ -86,7 +86,7 @@ class ReportedProblemsIT {
                     .build();
             HttpClient http =
                     HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> http.send(ready, HttpResponse.BodyHandlers.discarding())
                                     .statusCode()
                             == 200);

@@ -24,7 +24,7 @@ class ResizingIT {
     void oneNodeBecomesThreeAndFiveAndOneAgainWithoutLosingAWrite(@TempDir Path directory) throws Exception {
         try (Cluster cluster = Cluster.start(directory, 1, Map.of());
                 NameServerClient client = NameServerClient.start(
-                        ClientOptions.of(cluster.addresses()).withTimeout(Cluster.PATIENCE))) {
+                        ClientOptions.of(cluster.addresses()).withTimeout(Cluster.WAIT_LIMIT))) {
             Operator operator = new Operator(cluster);
             Future<?> writer = cluster.later(() -> write(client));
             for (int tolerated = 1; tolerated <= 2; tolerated++) {
@@ -70,7 +70,7 @@ class ResizingIT {
 
     private void assertThatAllVoteAndWritesGoOn(Operator operator, Future<?> writer) throws Exception {
         int before = acknowledged.size();
-        Cluster.await(Cluster.PATIENCE).until(() -> writer.isDone() || acknowledged.size() > before + 5);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> writer.isDone() || acknowledged.size() > before + 5);
         if (writer.isDone()) {
             writer.get(); // throws what ended it
         }

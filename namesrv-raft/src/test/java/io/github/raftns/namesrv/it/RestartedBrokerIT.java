@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks, through three nodes and over sockets, what a broker's restart ends and what a node's failure does not. */
 @Timeout(120)
 class RestartedBrokerIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
     private static final int VERSION = Release.V5_3.version();
 
     @TempDir
@@ -58,11 +58,11 @@ class RestartedBrokerIT {
             }
             assertThat(reconnected.get().code()).isZero();
             assertThat(brokers().getMasksCount()).isEqualTo(1);
-            Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getPathProven());
+            Cluster.await(WAIT_LIMIT).until(() -> brokers().getBrokers(0).getPathProven());
         }
         long epoch = brokers().getBrokers(0).getEpoch();
         broker.close();
-        Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getNotes().contains("refuses"));
+        Cluster.await(WAIT_LIMIT).until(() -> brokers().getBrokers(0).getNotes().contains("refuses"));
 
         // It comes back with a later data version, so only the probes show that it is new.
         broker.withTopics("b", "LabCluster", "Kept");
@@ -85,11 +85,11 @@ class RestartedBrokerIT {
             broker.at(port.address());
             registerEverywhere(broker);
             // A close does not count while the nodes are busy with their start.
-            Cluster.await(PATIENCE).untilAsserted(() -> {
+            Cluster.await(WAIT_LIMIT).untilAsserted(() -> {
                 wipe();
                 cluster.numbers().forEach(broker::disconnect);
                 int probes = port.pending().size();
-                Cluster.await(PATIENCE).until(() -> port.pending().size() > probes + 1);
+                Cluster.await(WAIT_LIMIT).until(() -> port.pending().size() > probes + 1);
                 registerEverywhere(broker);
                 assertThat(brokers().getMasksCount()).isEqualTo(1);
             });

@@ -60,7 +60,7 @@ class RestoreIT {
     void emptyNodesContinueFromTheBackupAndANativeClientFollows() throws IOException {
         String history = cluster.history(1);
         try (NameServerClient client =
-                NameServerClient.start(ClientOptions.of(cluster.addresses()).withTimeout(Cluster.PATIENCE))) {
+                NameServerClient.start(ClientOptions.of(cluster.addresses()).withTimeout(Cluster.WAIT_LIMIT))) {
             client.putKv("backup", "unsaved", "value");
             cluster.numbers().forEach(cluster::kill);
             cluster.numbers().forEach(cluster::wipe);

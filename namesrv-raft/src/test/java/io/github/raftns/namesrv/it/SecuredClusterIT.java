@@ -212,15 +212,15 @@ class SecuredClusterIT {
     void aBrokerOutsideItsScopeIsRefusedAndOnlyAnOperatorSeesThat() throws Exception {
         try (RpcClient client = rpc(true, new Credentials("east", "secret-of-east"))) {
             RpcConnection connection =
-                    client.connect(follower(), Cluster.PATIENCE).join();
+                    client.connect(follower(), Cluster.WAIT_LIMIT).join();
             assertThat(connection
-                            .send(registration("east", "scoped"), Cluster.PATIENCE)
+                            .send(registration("east", "scoped"), Cluster.WAIT_LIMIT)
                             .join()
                             .code())
                     .isZero();
 
             IncomingResponse refused = connection
-                    .send(registration("west", "other"), Cluster.PATIENCE)
+                    .send(registration("west", "other"), Cluster.WAIT_LIMIT)
                     .join();
 
             assertThat(refused.code()).isEqualTo(ResponseCode.NO_PERMISSION);
@@ -345,7 +345,7 @@ class SecuredClusterIT {
                 .isEqualTo(AdminResult.DONE);
         assertThat(postFromElsewhere(adminCertificate, null)).isEqualTo(AdminResult.DONE);
         try (NodeConnector ns =
-                new NodeConnector(Cluster.PATIENCE, Optional.of(new ClientTls(files.trusting())), Optional.empty())) {
+                new NodeConnector(Cluster.WAIT_LIMIT, Optional.of(new ClientTls(files.trusting())), Optional.empty())) {
             AdminReply reply = ns.http().administer(cluster.files().http(1), listMembers());
             assertThat(reply.getResult()).as("over loopback").isEqualTo(AdminResult.DONE);
         }
@@ -418,15 +418,15 @@ class SecuredClusterIT {
     private static IncomingResponse send(HostPort address, boolean tls, Credentials key, OutgoingRequest request)
             throws TlsFault {
         try (RpcClient client = rpc(tls, key)) {
-            return client.connect(address, Cluster.PATIENCE)
-                    .thenCompose(connection -> connection.send(request, Cluster.PATIENCE))
+            return client.connect(address, Cluster.WAIT_LIMIT)
+                    .thenCompose(connection -> connection.send(request, Cluster.WAIT_LIMIT))
                     .join();
         }
     }
 
     private static ClientOptions options() {
         return ClientOptions.of(cluster.addresses())
-                .withTimeout(Cluster.PATIENCE)
+                .withTimeout(Cluster.WAIT_LIMIT)
                 .withTls(files.trusting());
     }
 

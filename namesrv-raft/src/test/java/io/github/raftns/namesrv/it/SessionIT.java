@@ -106,7 +106,7 @@ class SessionIT {
         Future<Optional<IncomingResponse>> duplicate =
                 cluster.later(() -> writer.decided(besides, sequence, "raced", value));
         AtomicInteger next = new AtomicInteger((int) (sequence % 3));
-        IncomingResponse answer = Cluster.await(Cluster.PATIENCE)
+        IncomingResponse answer = Cluster.await(Cluster.WAIT_LIMIT)
                 .until(
                         () -> writer.decided(1 + next.getAndIncrement() % 3, sequence, "raced", value),
                         Optional::isPresent)
@@ -116,14 +116,14 @@ class SessionIT {
         try {
             assertThat(SessionWriter.read(cluster, answered, "raced")).isEqualTo(value);
         } catch (IOException killedMeanwhile) {
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.refuses(answered));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.refuses(answered));
         }
         return duplicate;
     }
 
     private static void awaitMore(AtomicLong written) {
         long before = written.get();
-        Cluster.await(Cluster.PATIENCE).until(() -> written.get() > before + 20);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> written.get() > before + 20);
     }
 
     @Test

@@ -89,7 +89,7 @@ class SettingsIT {
 
     private void allShow(String line) {
         for (int node : cluster.numbers()) {
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(shown(node)).contains("\n" + line + "\n"));
         }
     }

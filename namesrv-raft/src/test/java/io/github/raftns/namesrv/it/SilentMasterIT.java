@@ -34,9 +34,9 @@ class SilentMasterIT {
                     .isZero();
             EncodedBody before = cluster.route("alone");
             EncodedBody ordersBefore = cluster.route("orders");
-            Cluster.await(Cluster.PATIENCE).until(() -> port.pending().size() > 2); // probes recur after an answer
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> port.pending().size() > 2); // probes recur after an answer
             port.answering(false);
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(1).getFencedBrokers() == 1);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.status(1).getFencedBrokers() == 1);
 
             Operator operator = new Operator(cluster);
             assertThat(cluster.route("orders")).isEqualTo(ordersBefore);

@@ -39,7 +39,7 @@ class SnapshotInstallationIT {
 
             try (PausedInstallation installation = new PausedInstallation()) {
                 cluster.heal();
-                Cluster.await(Cluster.PATIENCE).until(() -> {
+                Cluster.await(Cluster.WAIT_LIMIT).until(() -> {
                     assertThat(cluster.lookup(behind, "Old").body()).isEqualTo(oldRoute);
                     return installation.paused;
                 });
@@ -47,7 +47,7 @@ class SnapshotInstallationIT {
                 assertThat(cluster.lookup(behind, "Old").body()).isEqualTo(oldRoute);
             }
 
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.knows(behind, "Second"));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.knows(behind, "Second"));
             cluster.healAndVerify();
             assertThat(cluster.route("Old")).isNotEqualTo(oldRoute);
         }

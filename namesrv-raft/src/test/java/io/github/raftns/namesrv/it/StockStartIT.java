@@ -103,7 +103,7 @@ class StockStartIT {
                     "-DjRaftInitConf=" + onLoopback(raftPorts),
                     "-DjRaftControllerRPCAddr=" + onLoopback(controllerPorts)));
             Process refused = start(listenPort, options.toArray(String[]::new));
-            Cluster.await(Cluster.PATIENCE).until(() -> !refused.isAlive());
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> !refused.isAlive());
             assertThat(refused.exitValue()).isEqualTo(255);
 
             output(listenPort)
@@ -113,7 +113,7 @@ class StockStartIT {
             start(listenPort, options.toArray(String[]::new));
         }
 
-        Cluster.await(Cluster.PATIENCE.multipliedBy(3)).untilAsserted(() -> {
+        Cluster.await(Cluster.WAIT_LIMIT.multipliedBy(3)).untilAsserted(() -> {
             CommandLine.Result status = ns(listenPorts.get(0), "status");
             assertThat(status.code()).as(status.output()).isZero();
             assertThat(status.output().lines())
@@ -153,7 +153,7 @@ class StockStartIT {
 
     private String serve(int listenPort, String... arguments) throws IOException {
         Process node = start(listenPort, arguments);
-        Cluster.await(Cluster.PATIENCE.multipliedBy(2))
+        Cluster.await(Cluster.WAIT_LIMIT.multipliedBy(2))
                 .until(() -> !node.isAlive() || output(listenPort).contains("boot success"));
         assertThat(output(listenPort)).contains("boot success");
         return output(listenPort);

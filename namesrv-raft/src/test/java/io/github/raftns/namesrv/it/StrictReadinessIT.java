@@ -14,7 +14,7 @@ class StrictReadinessIT {
     @Test
     void aRestartedNodeWithoutALeaderServesButHoldsUpARollout(@TempDir Path directory) {
         try (Cluster cluster = Cluster.start(directory, 2, Map.of("raft.maxStaleness", "2s"))) {
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> Files.exists(cluster.dataDirectory(1).resolve("leader-contact")));
             cluster.numbers().forEach(cluster::kill);
 
@@ -25,7 +25,7 @@ class StrictReadinessIT {
             assertThat(cluster.page(1, "/readyz?strict")).contains("has not caught up with a leader since its start");
 
             cluster.start(2);
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.httpStatus(1, "/readyz?strict") == 200);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.httpStatus(1, "/readyz?strict") == 200);
         }
     }
 }

@@ -132,7 +132,7 @@ class UntrustedDirectoryIT {
         for (int node : cluster.numbers()) {
             awaitReason(node, "has saved its state");
             items.assertAllOn(node);
-            Cluster.await(Cluster.PATIENCE).until(() -> cluster.httpStatus(node, "/readyz") == 200);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.httpStatus(node, "/readyz") == 200);
             assertThat(cluster.httpStatus(node, "/readyz?strict")).isEqualTo(503);
         }
         cluster.numbers().forEach(node -> cluster.disk(node).delete("raft/saved-state")); // the job runs again
@@ -185,11 +185,11 @@ class UntrustedDirectoryIT {
     }
 
     private void awaitReason(int node, String part) {
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.readiness(node).why(), why -> why.contains(part));
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> cluster.readiness(node).why(), why -> why.contains(part));
     }
 
     private void awaitHealed(int node) throws IOException {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .until(() -> !cluster.disk(node).setAside().isEmpty());
         items.put(node, "afterwards");
         items.healAndVerify();
@@ -215,7 +215,7 @@ class UntrustedDirectoryIT {
         long index = cluster.applied(1);
         for (int node : cluster.numbers()) {
             Path file = cluster.dataDirectory(node).resolve("raft/meta/held-by-peers");
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> Files.exists(file)
                             && Pattern.compile(":(\\d+)")
                                             .matcher(Files.readString(file))

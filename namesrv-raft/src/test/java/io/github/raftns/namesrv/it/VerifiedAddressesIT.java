@@ -74,7 +74,7 @@ class VerifiedAddressesIT {
     }
 
     private void awaitMasterNamed() {
-        Cluster.await(Cluster.PATIENCE)
+        Cluster.await(Cluster.WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(toldToSlave()).allMatch(reply -> reply.contains(masterAddress)));
     }
 

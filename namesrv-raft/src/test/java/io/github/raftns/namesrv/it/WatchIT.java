@@ -88,7 +88,7 @@ class WatchIT {
 
             int last = writer.get();
             all.awaitTopic("Steps-" + last);
-            Cluster.await(Cluster.PATIENCE)
+            Cluster.await(Cluster.WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(one.routes).containsOnlyKeys("Steps-0", "Steps-5"));
             assertThat(all.problems).isEmpty();
             assertThat(all.routes.keySet()).hasSize(last + 1);
@@ -102,7 +102,7 @@ class WatchIT {
         while (!enough.get()) {
             topics.add("Steps-" + topics.size());
             broker.withTopics(topics.toArray(String[]::new));
-            Cluster.await(Cluster.PATIENCE).until(() -> registered(broker));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> registered(broker));
         }
         return topics.size() - 1;
     }
@@ -123,7 +123,7 @@ class WatchIT {
 
     /** Where the client's watch is. */
     private int watchedNode() {
-        return Cluster.await(Cluster.PATIENCE)
+        return Cluster.await(Cluster.WAIT_LIMIT)
                 .until(
                         () -> cluster.numbers().stream()
                                 .filter(node -> cluster.counter(node, WATCHED) > 0)
@@ -139,7 +139,7 @@ class WatchIT {
         EventLoops loops = EventLoops.start("watch-test", 1);
         try (SystemTime time = new SystemTime("watch-test-timer");
                 RpcClient client = new RpcClient(loops, time, ClientLimits.defaults())) {
-            RpcConnection connection = client.connect(cluster.member(node).remoting(), Cluster.PATIENCE)
+            RpcConnection connection = client.connect(cluster.member(node).remoting(), Cluster.WAIT_LIMIT)
                     .get();
             BlockingQueue<RoutesChanged> told = new LinkedBlockingQueue<>();
             connection.answerBy(RequestCode.ROUTES_CHANGED, request -> {
@@ -185,7 +185,7 @@ class WatchIT {
     private static IncomingResponse ask(
             RpcConnection connection, int code, SortedMap<String, String> fields, EncodedBody body) throws Exception {
         return connection
-                .send(OutgoingRequest.of(code, fields, body), Cluster.PATIENCE)
+                .send(OutgoingRequest.of(code, fields, body), Cluster.WAIT_LIMIT)
                 .get();
     }
 
@@ -226,12 +226,12 @@ class WatchIT {
         }
 
         private void awaitTopic(String topic) {
-            Cluster.await(Cluster.PATIENCE).until(() -> routes.containsKey(topic));
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> routes.containsKey(topic));
         }
 
         private void awaitMore() {
             int now = newest;
-            Cluster.await(Cluster.PATIENCE).until(() -> newest > now + 3);
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> newest > now + 3);
         }
     }
 }

@@ -191,7 +191,7 @@ class LogProposerTest {
         assertThat(log).hasSize(1);
 
         level++;
-        proposer.propose(write, Origin.NONE);
-        assertThat(log).hasSize(2);
+        assertThat(proposer.propose(write, Origin.NONE)).isNotDone();
+assertThat(proposer.inFlight()).isEqualTo(2);
     }
 }

@@ -42,7 +42,7 @@ public class RecordingListener implements StateListener {
     }
 
     @Override
-    public void marked(AppliedPoint point, StoreSnapshot state) {
+    public void compared(AppliedPoint point, StoreSnapshot state) {
         marks.add(state);
     }
 

@@ -55,7 +55,7 @@ final class SimulatedBroker implements Channel.Client {
             long registerMillis,
             long timeoutMillis,
             int parts,
-            long patienceMillis,
+            long timeoutMillis,
             boolean isNative,
             boolean queries) {}
 
@@ -427,7 +427,7 @@ final class SimulatedBroker implements Channel.Client {
             answered[0] = true;
             next.accept(response);
         });
-        time.after(Duration.ofMillis(manner.patienceMillis()), () -> {
+        time.after(Duration.ofMillis(manner.timeoutMillis()), () -> {
             if (!answered[0] && channel.equals(channels[node.number()])) {
                 giveUp(channel);
             }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
  * supported" as brokers do. It uses no production code.
  */
 public final class ListeningBroker implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long WAIT_LIMIT_SECONDS = 30;
 
     private final ServerSocket listener;
     private final List<RawPeer> taken = new CopyOnWriteArrayList<>();
@@ -84,7 +84,7 @@ public final class ListeningBroker implements AutoCloseable {
     /** The header of the next frame, waited for. A frame other than a probe with a body, or with a header that is not JSON, is told as such. */
     public String next() {
         try {
-            String next = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            String next = heard.poll(WAIT_LIMIT_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
                 throw new AssertionError("nothing was said to " + address());
             }

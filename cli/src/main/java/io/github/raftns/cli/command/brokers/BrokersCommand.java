@@ -13,7 +13,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.inspect.BrokerTables;
+import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.Event;
@@ -93,7 +93,7 @@ public final class BrokersCommand implements Callable<Integer> {
      * has no known cluster, so it is listed under any {@code --cluster}.
      */
     private static boolean needsRow(String lost, RegisteredBrokers all, RegisteredBrokers chosen) {
-        return !BrokerTables.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));
+        return !BrokerFilters.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));
     }
 
     private static boolean has(RegisteredBrokers table, String name) {
@@ -104,7 +104,7 @@ public final class BrokersCommand implements Callable<Integer> {
         if (cluster.name().isEmpty()) {
             return all;
         }
-        RegisteredBrokers chosen = BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
+        RegisteredBrokers chosen = BrokerFilters.ofCluster(all, cluster.among(BrokerFilters.clusters(all)));
         if (name != null && has(all, name.value()) && !has(chosen, name.value())) {
             throw cluster.lacks(name.value());
         }

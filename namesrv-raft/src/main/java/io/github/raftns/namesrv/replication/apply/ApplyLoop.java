@@ -145,8 +145,8 @@ public final class ApplyLoop extends StateMachineAdapter {
     private void publish(AppliedBatch applied, BatchProgress progress) {
         if (!applied.digests().isEmpty()) {
             history.advanceTo(applied.applied());
-            StoreSnapshot marked = progress.mark ? state.snapshot() : null;
-            publisher.applied(applied, marked);
+            StoreSnapshot compared = progress.comparison ? state.snapshot() : null;
+            publisher.applied(applied, compared);
         }
         publisher.complete(progress.outcomes);
     }
@@ -222,12 +222,12 @@ public final class ApplyLoop extends StateMachineAdapter {
         private final List<ApplyPublisher.ProposalResult> outcomes = new ArrayList<>();
         private int entries;
         private long bytes;
-        private boolean mark;
+        private boolean comparison;
         private Proposal latest; // of the last entry; null if another node proposed it
 
         /** A batch ends at a {@code CompareState}, so that the state on disk is the state at that entry. */
         boolean mayGrow(ReplicationLimits limits) {
-            return !mark && entries < limits.batchEntriesMax() && bytes < limits.batchBytesMax();
+            return !comparison && entries < limits.batchEntriesMax() && bytes < limits.batchBytesMax();
         }
 
         void add(Proposal proposal, int entryBytes) {
@@ -242,8 +242,8 @@ public final class ApplyLoop extends StateMachineAdapter {
             }
         }
 
-        void applied(Outcome outcome, boolean isMark) {
-            mark |= isMark;
+        void applied(Outcome outcome, boolean isComparison) {
+            comparison |= isComparison;
             if (latest != null) {
                 outcomes.set(outcomes.size() - 1, new ApplyPublisher.ProposalResult(latest, outcome));
             }

@@ -44,13 +44,13 @@ public final class ApplyPublisher {
     }
 
     /**
-     * @param marked a snapshot of the state for the listener if the batch ends with a {@code CompareState}, else null
+     * @param compared a snapshot of the state for the listener if the batch ends with a {@code CompareState}, else null
      */
-    void applied(AppliedBatch batch, StoreSnapshot marked) {
+    void applied(AppliedBatch batch, StoreSnapshot compared) {
         listener.applied(batch.applied(), batch.changes());
         batch.events().forEach(listener::recorded);
-        if (marked != null) {
-            listener.marked(batch.applied(), marked);
+        if (compared != null) {
+            listener.compared(batch.applied(), compared);
         }
         digests.add(batch.digests());
         indexes.advance(batch.applied().index());

@@ -30,7 +30,7 @@ public interface StateListener {
     void reset(AppliedPoint point, Reads rows);
 
     /** Passes the state at a {@code CompareState} entry. The listener owns the handle and must close it. */
-    void marked(AppliedPoint point, StoreSnapshot state);
+    void compared(AppliedPoint point, StoreSnapshot state);
 
     /**
      * Reports that this node has stopped applying the log after a fatal fault. Called at most once, on a thread of its

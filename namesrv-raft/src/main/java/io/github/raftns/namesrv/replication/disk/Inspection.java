@@ -75,7 +75,7 @@ final class Inspection implements AutoCloseable {
         if (isFormatTwo() && damages.isEmpty()) {
             Optional<StoredState> rows = newestRows(); // may find more damage
             if (damages.isEmpty()) {
-                // No Raft node may start on entries that it could not apply.
+                // This only looks for entries of a newer release, on which no Raft node may start.
                 rows.ifPresent(known -> Replay.of(rows, known.position()).extendedBy(log.orElseThrow()));
                 return describe(Condition.INTACT, lastLog, rows, promise);
             }

@@ -111,12 +111,15 @@ public record LifecycleStatus(
         NodeReport self = reports.self();
         String levels = "feature level " + self.membership().featureLevel() + ", and release " + self.version()
                 + " serves only from level " + Membership.LOWEST_FEATURE_LEVEL;
-        return reports.ownLeader()
-                .filter(leader -> !leader.version().equals(self.version())
+        if (reports.ownLeader().isEmpty()) {
+            return "this node's data has " + levels + ", and there is no leader to raise it. Start the missing"
+                    + " members, or run \"ns recover\" if their data is gone for good";
+        }
+        return reports.ownLeader().filter(leader -> !leader.version().equals(self.version())
                         && leader.membership().isBelowLowestLevel())
                 .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize -n "
                         + leader.node().remoting() + "\"")
-                .orElse("this node's data has " + levels + "; waiting for a leader to raise it");
+                .orElse("this node's data has " + levels + "; waiting for the leader to raise it");
     }
 
     private static List<String> warnings(MemberReports reports, List<Member> listed) {

@@ -16,7 +16,7 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
-import io.github.raftns.rpc.inspect.BrokerTables;
+import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.RequestCode;
@@ -163,7 +163,7 @@ public final class Console {
                 limit(request));
         Serving runtime = runtime();
         String only = name(request, "cluster");
-        return fromBrokerTable(request, (json, table) -> {
+        return fromRegisteredBrokers(request, (json, table) -> {
             list.write(json, table, runtime.brokerVersions().get());
             RouteView view = runtime.view().get();
             // A broker name that has left the view has no known cluster, so the filter keeps its lost brokers.
@@ -179,26 +179,26 @@ public final class Console {
     }
 
     private CompletionStage<Response> groups(Request request) {
-        return fromBrokerTable(request, new GroupList(name(request, "search"), limit(request))::write);
+        return fromRegisteredBrokers(request, new GroupList(name(request, "search"), limit(request))::write);
     }
 
     private interface TableWriter {
         void write(JsonGenerator json, RegisteredBrokers table);
     }
 
-    private CompletionStage<Response> fromBrokerTable(Request request, TableWriter list) {
+    private CompletionStage<Response> fromRegisteredBrokers(Request request, TableWriter list) {
         String only = name(request, "cluster");
-        return brokerTable()
+        return registeredBrokers()
                 .thenApplyAsync(
                         answer -> Response.json(json -> {
                             answer.writeSource(json);
                             RegisteredBrokers all = answer.parse(RegisteredBrokers.parser());
-                            list.write(json, only.isBlank() ? all : BrokerTables.ofCluster(all, only::equals));
+                            list.write(json, only.isBlank() ? all : BrokerFilters.ofCluster(all, only::equals));
                         }),
                         request.executor());
     }
 
-    private CompletionStage<Answer> brokerTable() {
+    private CompletionStage<Answer> registeredBrokers() {
         return runtime().members().askLeader(RequestCode.BROKER_TABLE, new byte[0]);
     }
 
@@ -266,7 +266,7 @@ public final class Console {
         CompletionStage<RegisteredBrokers> leaders =
                 !withStates && runtime.view().get().failoverGroups().findAny().isEmpty()
                         ? CompletableFuture.completedStage(RegisteredBrokers.getDefaultInstance())
-                        : brokerTable()
+                        : registeredBrokers()
                                 .thenApplyAsync(answer -> answer.parse(RegisteredBrokers.parser()), request.executor())
                                 .exceptionally(fault -> {
                                     LOG.warn(

@@ -40,7 +40,7 @@ public enum Refusal {
      * is sent again.
      */
     OVERTAKEN(11),
-    /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
+    /** A leader of 0.7.0 has not proposed the request, because it needs a higher feature level than the cluster has. */
     FEATURE_LEVEL_TOO_LOW(12),
     /** The leader has not proposed the change of a cluster setting, because stored data relies on its present value. */
     SETTING_IN_USE(13);

@@ -30,10 +30,7 @@ public record FailoverGroup(
         Status status) {
     public static final long NO_MASTER = 0;
 
-    /**
-     * With this reason, {@link Status#held} only keeps the elected master out of the routes, and elections go on.
-     * Release 0.3.0 knows no separate flag for that. It gives the same routes, but treats the group as held.
-     */
+    /** With this reason, {@link Status#held} only keeps the elected master out of the routes, and elections go on. */
     private static final String MASTER_SILENT = "its elected master sends no heartbeats";
 
     /** Release 0.3.0 stored an address followed by this text as the reason, for the same purpose. */

@@ -102,9 +102,11 @@ class OperatorTopicsTest {
     }
 
     @Test
-    void theSettingSparesATableWithStaticTopics() {
-        server.deleteWithRegistration(true);
-        server.register(OLD);
+    void theSettingSparesATableWithStaticTopicsWhereTheTopicsDoNotFollowTheMaster() {
+server.deleteWithRegistration(true);
+server.moveToLevel(1);
+server.register(OLD);
+server.moveToLevel(Membership.LOWEST_FEATURE_LEVEL);
         String body = TestNode.body(NEW, 0)
                 .replace(
                         "\"topicQueueMappingInfoMap\":{}",

@@ -271,8 +271,8 @@ class LifecycleRulesTest {
 
         assertThat(statusOf(self, leader(2).with(old).running("0.7.0")).waitingFor())
                 .contains("feature level 1", "\"ns upgrade finalize -n host-2:9876\"");
-        assertThat(statusOf(self, leader(2).with(old)).waitingFor()).contains("waiting for a leader to raise it");
-        assertThat(statusOf(self).isActiveMember()).isFalse();
+        assertThat(statusOf(self, leader(2).with(old)).waitingFor()).contains("waiting for the leader to raise it");
+        assertThat(statusOf(self).waitingFor()).contains("no leader", "Start the missing members");
     }
 
     private static LifecycleStatus statusOf(ReportBuilder self, ReportBuilder... others) {

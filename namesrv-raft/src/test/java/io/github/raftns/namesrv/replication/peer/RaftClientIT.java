@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks which connection and timeout each of JRaft's requests gets. The connections are real, and carry nothing. */
 class RaftClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
     private static final AppendEntriesRequest HEARTBEAT = AppendEntriesRequest.getDefaultInstance();
     private static final AppendEntriesRequest PROBE =
             AppendEntriesRequest.newBuilder().setData(ByteString.EMPTY).buildPartial();
@@ -62,8 +62,8 @@ class RaftClientIT {
         peer = new Endpoint(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
         client.init(null);
         smallMessages.start();
-        await().atMost(PATIENCE).until(() -> client.checkConnection(peer, true));
-        await().atMost(PATIENCE).until(() -> smallMessages.checkConnection(peer, true));
+        await().atMost(WAIT_LIMIT).until(() -> client.checkConnection(peer, true));
+        await().atMost(WAIT_LIMIT).until(() -> smallMessages.checkConnection(peer, true));
     }
 
     @AfterEach
@@ -136,11 +136,11 @@ class RaftClientIT {
 
     @Test
     void withoutTheOtherConnectionAHeartbeatFollowsTheEntries() throws Exception {
-        listening.setSoTimeout((int) PATIENCE.toMillis());
+        listening.setSoTimeout((int) WAIT_LIMIT.toMillis());
         try (var kept = listening.accept()) {
             assertThat(kept.isConnected()).isTrue();
             listening.close();
-            await().atMost(PATIENCE).until(() -> !smallMessages.checkConnection(peer, false));
+            await().atMost(WAIT_LIMIT).until(() -> !smallMessages.checkConnection(peer, false));
             send(entriesOfSeconds(4));
 
             assertThat(send(HEARTBEAT).onMainConnection()).isTrue();

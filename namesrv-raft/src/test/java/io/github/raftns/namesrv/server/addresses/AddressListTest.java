@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Who is on the list of a node that asks three, by what they say. */
 class AddressListTest {
     private static final Duration WITHIN = Duration.ofSeconds(5);
-    private static final MemberStatus WELL = new MemberStatus(true, 400);
+    private static final MemberStatus HEALTHY = new MemberStatus(true, 400);
 
     private final ManualTime time = new ManualTime();
     private final Map<Member, MemberStatus> statuses = new HashMap<>();
@@ -36,8 +36,8 @@ class AddressListTest {
     @BeforeEach
     void allAreWell() {
         statuses.put(Nodes.N1, new MemberStatus(true, 0));
-        statuses.put(Nodes.N2, WELL);
-        statuses.put(Nodes.N3, WELL);
+        statuses.put(Nodes.N2, HEALTHY);
+        statuses.put(Nodes.N3, HEALTHY);
         list.start(time);
         time.advance(Duration.ofSeconds(1));
         assertThat(list.text()).isEqualTo("127.0.0.1:9877;127.0.0.1:9878;127.0.0.1:9879");
@@ -51,7 +51,7 @@ class AddressListTest {
         time.advance(WITHIN.minusMillis(1_500));
         assertListed(Nodes.N1, Nodes.N3);
 
-        statuses.put(Nodes.N2, WELL);
+        statuses.put(Nodes.N2, HEALTHY);
         time.advance(AddressList.INTERVAL);
         assertListed(Nodes.N1, Nodes.N2, Nodes.N3);
     }
@@ -75,7 +75,7 @@ class AddressListTest {
         time.advance(Duration.ofSeconds(1));
         assertListed(Nodes.N1, Nodes.N3);
 
-        statuses.put(Nodes.N2, WELL);
+        statuses.put(Nodes.N2, HEALTHY);
         time.advance(Duration.ofSeconds(1));
         assertListed(Nodes.N1, Nodes.N2, Nodes.N3);
     }

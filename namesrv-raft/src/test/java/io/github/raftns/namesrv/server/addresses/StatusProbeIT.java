@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class StatusProbeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final MemberStatus WELL = new MemberStatus(true, 0);
+    private static final MemberStatus HEALTHY = new MemberStatus(true, 0);
 
     private final ManualTime time = new ManualTime();
     private final EventLoops loops = EventLoops.start("status-probe", 1);
@@ -104,8 +104,8 @@ class StatusProbeIT {
         answerAs(member);
         answerAs(member);
 
-        assertThat(one.get()).contains(WELL);
-        assertThat(other.get()).contains(WELL);
+        assertThat(one.get()).contains(HEALTHY);
+        assertThat(other.get()).contains(HEALTHY);
         await().until(() -> node.connectionCount() == 1);
     }
 
@@ -116,7 +116,7 @@ class StatusProbeIT {
     private Peer askWithSuccess() throws Exception {
         Future<Optional<MemberStatus>> asked = ask();
         Peer from = answerAs(member);
-        assertThat(asked.get()).contains(WELL);
+        assertThat(asked.get()).contains(HEALTHY);
         return from;
     }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class FreshReadsTest {
-    private static final Duration PATIENCE = Duration.ofMillis(300);
+    private static final Duration WAIT_LIMIT = Duration.ofMillis(300);
     private static final Request LOOKUP = new LookupRouteRequest(new TopicName("t1"), true, null);
 
     private final TestNode node = new TestNode();
@@ -61,10 +61,10 @@ class FreshReadsTest {
     @MethodSource("reads")
     void everyReadIsAsFreshAsItsSenderAsksOrIsToldThatItCannotBe(Request read) {
         node.barrier.pause();
-        RecordedCall linearizable = node.ask(read, asking(ReadFreshness.linearizable(PATIENCE)));
-        RecordedCall later = node.ask(read, asking(ReadFreshness.atLeast(9, PATIENCE)));
+        RecordedCall linearizable = node.ask(read, asking(ReadFreshness.linearizable(WAIT_LIMIT)));
+        RecordedCall later = node.ask(read, asking(ReadFreshness.atLeast(9, WAIT_LIMIT)));
         assertThat(List.of(linearizable.isAnswered(), later.isAnswered())).containsOnly(false);
-        assertThat(node.barrier.lastTimeout()).isEqualTo(PATIENCE);
+        assertThat(node.barrier.lastTimeout()).isEqualTo(WAIT_LIMIT);
 
         node.barrier.refuse("no majority");
 
@@ -87,13 +87,13 @@ class FreshReadsTest {
         node.register(broker("b").with("t1"));
         node.barrier.pause();
 
-        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)))
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, WAIT_LIMIT)))
                         .answer()
                         .code())
                 .isZero();
-        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(2, PATIENCE))).isAnswered())
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(2, WAIT_LIMIT))).isAnswered())
                 .isFalse();
-        assertThat(node.ask(LOOKUP, asking(ReadFreshness.linearizable(PATIENCE)))
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.linearizable(WAIT_LIMIT)))
                         .isAnswered())
                 .isFalse();
     }
@@ -101,7 +101,7 @@ class FreshReadsTest {
     @Test
     void aReadThatWaitedIsAnsweredFromTheNewView() {
         node.barrier.pause();
-        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
+        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, WAIT_LIMIT)));
         node.register(broker("b").with("t1"));
         node.barrier.resume();
 
@@ -120,7 +120,7 @@ class FreshReadsTest {
     @Test
     void aWaitingReadReleasesItsPermitOnSuccessAndOnFailure() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1));
-        Extensions linearizable = asking(ReadFreshness.linearizable(PATIENCE));
+        Extensions linearizable = asking(ReadFreshness.linearizable(WAIT_LIMIT));
         small.barrier.pause();
         RecordedCall first = small.ask(LOOKUP, linearizable);
 
@@ -142,7 +142,7 @@ class FreshReadsTest {
     @Test
     void aFaultAfterTheWaitIsAnsweredAsWell() {
         node.barrier.pause();
-        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
+        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, WAIT_LIMIT)));
         node.leaderAgeFault = new IllegalStateException("a fault of ours");
         node.barrier.resume();
 

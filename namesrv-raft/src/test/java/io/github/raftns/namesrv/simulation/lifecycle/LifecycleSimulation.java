@@ -18,7 +18,7 @@ import java.util.Optional;
 final class LifecycleSimulation {
     private static final long FAULTY_SECONDS = 30;
     private static final long CALM_SECONDS = 60;
-    private static final long OPERATOR_PATIENCE_SECONDS = 5;
+    private static final long OPERATOR_WAIT_LIMIT_SECONDS = 5;
     private static final List<Integer> SIZES = List.of(1, 2, 3, 3, 3, 3, 5, 5);
     private static final int FORMAT_ONE_WRITES = 10;
 
@@ -133,7 +133,7 @@ final class LifecycleSimulation {
                 cluster.count(helped ? Occurrence.SETTLED_WITH_OPERATOR : Occurrence.SETTLED_WITHOUT_OPERATOR);
                 return;
             }
-            if (second % OPERATOR_PATIENCE_SECONDS != 0) {
+            if (second % OPERATOR_WAIT_LIMIT_SECONDS != 0) {
                 continue;
             }
             if (liveness.needsOperator() || cluster.counts.containsKey(Occurrence.RECOVERY)) {

@@ -190,13 +190,13 @@ class StrictDecodingTest {
     }
 
     @Test
-    void twoChunksOfOneBucketAreRefused() throws InvalidProtocolBufferException {
+    void twoPackedBucketsOfOneBucketAreRefused() throws InvalidProtocolBufferException {
         CommandWire.CommandEnvelope.Builder envelope = golden("command-2-register-broker-full");
         ValueWire.Registration.Builder registration =
                 envelope.getRegisterBrokerBuilder().getRegistrationBuilder();
         registration.addPackedBuckets(registration.getPackedBuckets(0));
 
-        assertRefused(envelope, "two chunks of topics are of bucket");
+        assertRefused(envelope, "two packed buckets of topics are of bucket");
     }
 
     private static CommandWire.CommandEnvelope formatOneRegistration() throws IOException {

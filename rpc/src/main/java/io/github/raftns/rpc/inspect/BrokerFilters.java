@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Narrows a list of brokers to one RocketMQ cluster, for {@code ns} and the console. */
-public final class BrokerTables {
-    private BrokerTables() {}
+public final class BrokerFilters {
+    private BrokerFilters() {}
 
     public static Stream<String> clusters(RegisteredBrokers table) {
         return Stream.concat(
