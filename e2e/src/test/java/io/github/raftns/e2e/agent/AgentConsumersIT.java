@@ -86,6 +86,7 @@ final class AgentConsumersIT {
     /** The first broker never polls its routes, so a consumer whose last rebalance asks it would never read the new one. */
     @ParameterizedTest
     @MethodSource("clientsOfRelease5")
+    @Tag(Group.SLOW)
     void popConsumersReadANewBrokerThatTheOtherBrokerDoesNotKnow(String client) throws Exception {
         ApplicationSpec spec = servers.application(client).withAgent();
         List<String> topics = new ArrayList<>();
@@ -122,6 +123,7 @@ final class AgentConsumersIT {
      * the healthy broker would count the consumer for two more minutes.
      */
     @Test
+    @Tag(Group.SLOW)
     void aConsumerThatShutsDownWhileAHeartbeatWaitsForHungBrokersLeavesItsGroup() throws Exception {
         StockBroker c = StockBroker.start(
                 lab, TwoBrokers.master("broker-c", servers.cluster().nameServers()));
@@ -227,6 +229,7 @@ final class AgentConsumersIT {
      */
     @ParameterizedTest
     @MethodSource("clients")
+    @Tag(Group.SLOW)
     void aBroadcastingConsumerSkipsNothingInQueuesThatLeftBeforeTheirFirstPullEnded(String client) throws Exception {
         String topic = servers.newTopic(servers.a(), servers.b());
         Path offsets = lab.directory("offsets");
