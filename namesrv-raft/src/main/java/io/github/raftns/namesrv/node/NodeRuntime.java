@@ -126,8 +126,8 @@ final class NodeRuntime implements RaftRuntime {
         // Listen before replication starts: a listener is not told of earlier changes.
         parts.leadership.onChange(this::leadershipChanged);
         toClose.push(parts.compared::close); // closed after replication, whose apply thread adds handles until it stops
-        ViewPublisher publisher =
-                new ViewPublisher(parts.views, parts.compared, parts.notifier, parts.core, parts.storage, parts.context);
+        ViewPublisher publisher = new ViewPublisher(
+                parts.views, parts.compared, parts.notifier, parts.core, parts.storage, parts.context);
         try {
             if (readOnly) {
                 parts.replication.startReadOnly(publisher);

@@ -103,7 +103,8 @@ class EverydayCommandsIT {
         }
 
         void awaitNote(String part) {
-            Cluster.await(Cluster.WAIT_LIMIT).until(() -> Files.readString(notes).contains(part));
+            Cluster.await(Cluster.WAIT_LIMIT)
+                    .until(() -> Files.readString(notes).contains(part));
         }
 
         void closePipe() throws IOException {

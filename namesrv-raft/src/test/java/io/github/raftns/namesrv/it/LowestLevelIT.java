@@ -29,7 +29,7 @@ class LowestLevelIT {
             old.awaitWaiting(2, "feature level 4", "no leader to raise it");
 
             recent.start(3); // JRaft allows each peer once in a JVM
- recent.awaitServing(3);
+            recent.awaitServing(3);
 
             old.awaitWaiting(2, "feature level 4");
         }

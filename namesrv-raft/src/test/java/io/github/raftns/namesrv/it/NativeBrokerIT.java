@@ -118,7 +118,8 @@ class NativeBrokerIT {
     }
 
     private static void awaitAway(int node, NativeBroker... brokers) {
-        Cluster.await(Cluster.WAIT_LIMIT).until(() -> Arrays.stream(brokers).noneMatch(broker -> broker.node() == node));
+        Cluster.await(Cluster.WAIT_LIMIT)
+                .until(() -> Arrays.stream(brokers).noneMatch(broker -> broker.node() == node));
         awaitBeats(1, brokers);
     }
 

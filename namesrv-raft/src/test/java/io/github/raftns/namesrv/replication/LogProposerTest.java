@@ -192,6 +192,6 @@ class LogProposerTest {
 
         level++;
         assertThat(proposer.propose(write, Origin.NONE)).isNotDone();
-assertThat(proposer.inFlight()).isEqualTo(2);
+        assertThat(proposer.inFlight()).isEqualTo(2);
     }
 }

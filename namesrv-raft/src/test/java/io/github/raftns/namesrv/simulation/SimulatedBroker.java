@@ -55,7 +55,7 @@ final class SimulatedBroker implements Channel.Client {
             long registerMillis,
             long timeoutMillis,
             int parts,
-            long timeoutMillis,
+            long replyTimeoutMillis,
             boolean isNative,
             boolean queries) {}
 
@@ -427,7 +427,7 @@ final class SimulatedBroker implements Channel.Client {
             answered[0] = true;
             next.accept(response);
         });
-        time.after(Duration.ofMillis(manner.timeoutMillis()), () -> {
+        time.after(Duration.ofMillis(manner.replyTimeoutMillis()), () -> {
             if (!answered[0] && channel.equals(channels[node.number()])) {
                 giveUp(channel);
             }

@@ -115,7 +115,8 @@ public record LifecycleStatus(
             return "this node's data has " + levels + ", and there is no leader to raise it. Start the missing"
                     + " members, or run \"ns recover\" if their data is gone for good";
         }
-        return reports.ownLeader().filter(leader -> !leader.version().equals(self.version())
+        return reports.ownLeader()
+                .filter(leader -> !leader.version().equals(self.version())
                         && leader.membership().isBelowLowestLevel())
                 .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize -n "
                         + leader.node().remoting() + "\"")

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.server.console;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.inspect.LostBrokers.Departure;
 import io.github.raftns.rpc.codec.MessageJson;
-import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.BrokerFilters;
+import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.FenceText;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.inspect.GroupReplica;
@@ -152,7 +152,8 @@ final class BrokerList {
     /** Returns the lost brokers outside failover groups. A dead replica in such a group keeps a row until cleaned. */
     static List<Departure> withoutRows(RegisteredBrokers table, List<Departure> lost) {
         return lost.stream()
-                .filter(left -> !BrokerFilters.isUnderFailover(table, left.name().value()))
+                .filter(left ->
+                        !BrokerFilters.isUnderFailover(table, left.name().value()))
                 .toList();
     }
 

@@ -103,10 +103,10 @@ class OperatorTopicsTest {
 
     @Test
     void theSettingSparesATableWithStaticTopicsWhereTheTopicsDoNotFollowTheMaster() {
-server.deleteWithRegistration(true);
-server.moveToLevel(1);
-server.register(OLD);
-server.moveToLevel(Membership.LOWEST_FEATURE_LEVEL);
+        server.deleteWithRegistration(true);
+        server.moveToLevel(1);
+        server.register(OLD);
+        server.moveToLevel(Membership.LOWEST_FEATURE_LEVEL);
         String body = TestNode.body(NEW, 0)
                 .replace(
                         "\"topicQueueMappingInfoMap\":{}",

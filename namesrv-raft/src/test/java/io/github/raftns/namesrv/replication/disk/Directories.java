@@ -1,5 +1,4 @@
 package io.github.raftns.namesrv.replication.disk;
-import io.github.raftns.namesrv.state.cluster.Membership;
 
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.Founding;
@@ -7,6 +6,7 @@ import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.testing.ZippedDirectory;
@@ -86,7 +86,13 @@ final class Directories {
     static Founding founding(Founding.Source source) {
         Member self = new Member(NODE, new HostPort("127.0.0.1", 9876), new HostPort("127.0.0.1", 19_876));
         History history = History.restored(UUID.randomUUID(), UUID.randomUUID()).successor(UUID.randomUUID());
-        return new Founding(CLUSTER, history, source, List.of(ClusterMember.expected(self, MemberRole.VOTER)), Membership.LOWEST_FEATURE_LEVEL, true);
+        return new Founding(
+                CLUSTER,
+                history,
+                source,
+                List.of(ClusterMember.expected(self, MemberRole.VOTER)),
+                Membership.LOWEST_FEATURE_LEVEL,
+                true);
     }
 
     /** Returns the rows of the state by the text of their keys, such as {@code kv/n/a}. */

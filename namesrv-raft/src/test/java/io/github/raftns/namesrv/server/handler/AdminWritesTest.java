@@ -102,7 +102,8 @@ class AdminWritesTest {
     @Test
     void permissionOfAnUnknownNameChangesNoTopic() {
         assertThat(answer(wipe("b"))).isEqualTo(Response.ok(fields("wipeTopicCount", "0"), EncodedBody.EMPTY));
-        assertThat(answer(add("b"))).isEqualTo(Response.ok(fields("addTopicCount", "0"), EncodedBody.EMPTY)); assertThat(node.log.rows()).containsOnlyKeys("membership");
+        assertThat(answer(add("b"))).isEqualTo(Response.ok(fields("addTopicCount", "0"), EncodedBody.EMPTY));
+        assertThat(node.log.rows()).containsOnlyKeys("membership");
     }
 
     @Test

@@ -91,7 +91,8 @@ class FreshReadsTest {
                         .answer()
                         .code())
                 .isZero();
-        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(2, WAIT_LIMIT))).isAnswered())
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(2, WAIT_LIMIT)))
+                        .isAnswered())
                 .isFalse();
         assertThat(node.ask(LOOKUP, asking(ReadFreshness.linearizable(WAIT_LIMIT)))
                         .isAnswered())
