@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,6 +34,17 @@ final class FrameWriter {
             case JSON -> json(allocator, header, body);
             case BINARY -> binary(allocator, header, body);
         };
+    }
+
+    /** Returns the same bytes as {@link #write}, without copying the body. */
+    static EncodedBody join(ByteBufAllocator allocator, OutgoingHeader header, EncodedBody body) {
+        ByteBuf head = write(allocator, header, EncodedBody.EMPTY);
+        try {
+            head.setInt(0, head.getInt(0) + body.length());
+            return EncodedBody.joined(List.of(EncodedBody.copyOf(head.nioBuffer()), body));
+        } finally {
+            head.release();
+        }
     }
 
     /** Returns the length of the frame that {@link #putOk} writes. */

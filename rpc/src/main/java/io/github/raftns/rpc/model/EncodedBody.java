@@ -79,6 +79,22 @@ public final class EncodedBody {
         }
     }
 
+    /** Copies the bytes from this offset on, until the target is full or the body ends. */
+    public void copyTo(ByteBuffer target, int offset) {
+        if (bytes != null) {
+            target.put(bytes, offset, Math.min(target.remaining(), length - offset));
+            return;
+        }
+        int skipped = offset;
+        for (int at = 0; at < parts.size() && target.hasRemaining(); at++) {
+            EncodedBody part = parts.get(at);
+            if (skipped < part.length) {
+                part.copyTo(target, skipped);
+            }
+            skipped = Math.max(0, skipped - part.length);
+        }
+    }
+
     public byte[] toByteArray() {
         byte[] copy = new byte[length];
         copyTo(ByteBuffer.wrap(copy));

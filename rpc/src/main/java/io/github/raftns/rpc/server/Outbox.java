@@ -4,31 +4,59 @@ import io.github.raftns.rpc.codec.ReplyBatch;
 import io.github.raftns.rpc.codec.ResponseEncoder;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.stream.Stream;
 
 /**
  * Writes the outgoing frames of one connection in order, batching small replies. A reply given while the channel is
  * being read waits until the read ends; any other waits until the event loop has run its queued tasks. The small ones
- * then go out in one buffer by one write, since for them a write costs more than the bytes; large ones go as they are.
+ * then go out in one buffer by one write, since for them a write costs more than the bytes.
  *
  * <p>Batched replies do not yet count as the channel's unsent bytes. They are less than a batch of
- * {@link #BATCH_BYTES_MAX} and one small reply. Event loop of the channel only.
+ * {@link #BATCH_BYTES_MAX} and one small reply.
+ *
+ * <p>A large body is copied for the socket one slice at a time, because hundreds of connections may share it and not
+ * read it. Netty's {@code ChunkedWriteHandler} would copy up to each channel's high water mark. Later frames wait behind
+ * that body, and with it they make the channel unwritable as its own unsent bytes would.
+ *
+ * <p>Event loop of the channel only.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the listener "written" gets every failed write
 final class Outbox {
     private static final int BATCH_BYTES_MAX = 64 << 10;
     private static final int SMALL_BYTES_MAX = 16 << 10;
+    private static final int SLICE_BYTES = 64 << 10;
+
+    /** Tells this class from other parties that make a channel unwritable. */
+    private static final int WRITABILITY_INDEX = 2;
+
+    /**
+     * Holds a frame that has not been passed to the channel whole.
+     *
+     * @param largeBody the part of it that other connections may share; empty if there is none
+     * @param sent completes when the socket has taken the last slice
+     */
+    private record Queued(EncodedBody frame, EncodedBody largeBody, ChannelPromise sent) {}
 
     private final Channel channel;
     private final Runnable flushLater;
     private final Runnable flushed;
     private final GenericFutureListener<Future<? super Void>> written;
     private final ReplyBatch batch = new ReplyBatch();
+    private final Deque<Queued> queue = new ArrayDeque<>(0);
+    private long queuedBytes; // of all frames in the queue, with what has been sent of the first
+    private long queuedOwnBytes; // the same without their large bodies
+    private int firstOffset; // how much of the first frame has been passed to the channel
+    private boolean sliceUnsent;
     private boolean reading;
     private boolean flushComes;
     private boolean unflushed; // something was written since the last flush
@@ -49,6 +77,10 @@ final class Outbox {
         this.written = written;
     }
 
+    static boolean isLarge(EncodedBody body) {
+        return body.length() > SMALL_BYTES_MAX;
+    }
+
     /** Holds back flushes while requests are being read. {@link #readingEnds} must follow. */
     void readingBegins() {
         reading = true;
@@ -61,7 +93,10 @@ final class Outbox {
 
     /** @throws RuntimeException if the response cannot be encoded; earlier replies are still sent */
     void reply(RequestHeader request, Response response) {
-        if (ReplyBatch.takes(response) && response.body().length() <= SMALL_BYTES_MAX) {
+        if (isLarge(response.body())) {
+            writeBatch();
+            enqueue(ResponseEncoder.encodeSharingBody(channel.alloc(), request, response), response.body());
+        } else if (ReplyBatch.takes(response)) {
             batch.add(request, response.body());
             if (batch.bytes() >= BATCH_BYTES_MAX) {
                 flush();
@@ -70,7 +105,13 @@ final class Outbox {
             writeBatch();
             write(ResponseEncoder.encode(channel.alloc(), request, response));
         }
-        if (!reading && !flushComes) {
+        if (!reading) {
+            planFlush();
+        }
+    }
+
+    private void planFlush() {
+        if (!flushComes) {
             flushComes = true;
             flushLater.run();
         }
@@ -91,11 +132,31 @@ final class Outbox {
 
     void flush() {
         writeBatch();
-        if (unflushed) {
+        if (!unflushed && queue.isEmpty()) {
+            return;
+        }
+        do {
+            if (mayWriteSlice()) {
+                writeSlice();
+            }
             unflushed = false;
             channel.flush();
-            flushed.run();
-        }
+        } while (mayWriteSlice());
+        flushed.run();
+    }
+
+    /** Returns the bytes that wait here, other than those of {@link #largeBodies}. */
+    long ownBytes() {
+        return queuedOwnBytes;
+    }
+
+    Stream<EncodedBody> largeBodies() {
+        return queue.stream().map(Queued::largeBody).filter(Outbox::isLarge);
+    }
+
+    /** Drops the frames that wait, since the channel has closed. */
+    void discard() {
+        queue.clear();
     }
 
     private void writeBatch() {
@@ -105,9 +166,65 @@ final class Outbox {
     }
 
     private ChannelFuture write(ByteBuf bytes) {
-        ChannelPromise promise = channel.newPromise(); // the listener is added before the write can complete
-        promise.addListener(written);
-        unflushed = true;
-        return channel.write(bytes, promise);
+        if (queue.isEmpty()) {
+            unflushed = true;
+            return channel.write(bytes, newPromise());
+        }
+        try {
+            return enqueue(EncodedBody.copyOf(bytes.nioBuffer()), EncodedBody.EMPTY);
+        } finally {
+            bytes.release();
+        }
+    }
+
+    private ChannelFuture enqueue(EncodedBody frame, EncodedBody largeBody) {
+        Queued queued = new Queued(frame, largeBody, newPromise());
+        queue.add(queued);
+        count(queued, 1);
+        return queued.sent();
+    }
+
+    private boolean mayWriteSlice() {
+        return !queue.isEmpty() && !sliceUnsent && channel.isActive();
+    }
+
+    private void writeSlice() {
+        Queued first = queue.element();
+        int bytes = Math.min(SLICE_BYTES, first.frame().length() - firstOffset);
+        ByteBuf slice = channel.alloc().ioBuffer(bytes);
+        first.frame().copyTo(slice.internalNioBuffer(0, bytes), firstOffset);
+        firstOffset += bytes;
+        boolean last = firstOffset == first.frame().length();
+        if (last) {
+            firstOffset = 0;
+            count(queue.remove(), -1);
+        }
+        sliceUnsent = true;
+        ChannelPromise promise = last ? first.sent() : newPromise();
+        promise.addListener(done -> {
+            sliceUnsent = false;
+            if (!done.isSuccess()) {
+                channel.close(); // no other frame may follow a part of this one
+            } else if (!queue.isEmpty()) {
+                planFlush();
+            }
+        });
+        channel.write(slice.writerIndex(bytes), promise);
+    }
+
+    /** @param sign 1 for a frame that enters the queue, and -1 for one that leaves it */
+    private void count(Queued queued, int sign) {
+        queuedBytes += sign * (long) queued.frame().length();
+        queuedOwnBytes +=
+                sign * (long) (queued.frame().length() - queued.largeBody().length());
+        ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        if (unsent != null) { // Netty fires the event of this change later, so it does not lead back here
+            unsent.setUserDefinedWritability(
+                    WRITABILITY_INDEX, queuedBytes <= channel.config().getWriteBufferHighWaterMark());
+        }
+    }
+
+    private ChannelPromise newPromise() {
+        return channel.newPromise().addListener(written); // the listener is added before the write can complete
     }
 }

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.PreambleRefused;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,11 +71,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private record Answer(RequestHeader header, Response response) {
         private static final int OBJECT_BYTES = 256;
 
-        long retainedBytes() {
+        /** Leaves out a large body, which {@link UnreadReplies} counts once for all connections. */
+        long ownBytes() {
             return OBJECT_BYTES
                     + header.retainedBytes()
                     + HeapBytes.ofText(response.remark())
-                    + (long) response.body().length();
+                    + (Outbox.isLarge(response.body()) ? 0L : response.body().length());
         }
     }
 
@@ -302,7 +305,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         } else {
             Answer held = new Answer(header, response);
             waiting.add(held);
-            waitingBytes += held.retainedBytes();
+            waitingBytes += held.ownBytes();
             regulateReading(); // under TLS, Netty reports that the channel is full only after this read
             countUnread();
         }
@@ -311,7 +314,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private void sendWaiting() {
         while (!waiting.isEmpty() && channel.isWritable()) {
             Answer next = waiting.remove();
-            waitingBytes -= next.retainedBytes();
+            waitingBytes -= next.ownBytes();
             send(next.header, next.response);
         }
         countUnread();
@@ -383,8 +386,9 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (opened) {
             opened = false;
             connections.leave(this);
-            connections.unread().caughtUp(this);
+            connections.unread().closed(this);
             waiting.clear();
+            outbox.discard();
             outbound.ended();
             guarded("closed", () -> handler.closed(this, new Ending(!closeIsOurs && !networkFailed)));
             ended.complete(null);
@@ -446,7 +450,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         regulateReading();
         if (channel.isWritable()) {
-            connections.unread().caughtUp(this); // the peer reads, so it is not the first to be closed
+
             execute(this::sendWaiting); // later, as this may be in the middle of a write
         } else {
             countUnread();
@@ -457,30 +461,53 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     /** Reports what the socket has not taken, however little, since many connections may each hold a little. */
     private void countUnread() {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
-        if (phase == Phase.LINGERING || unsent == null || !channel.isActive()) {
+        if (unsent == null || !channel.isActive()) {
             return; // the waiting replies will not be sent
         }
-        long unsentBytes = unsent.totalPendingWriteBytes() + waitingBytes;
-        if (unsentBytes > 0) {
-            connections.unread().fellBehind(this, unsentBytes).forEach(ServerConnection::endUnread);
-        } else if (hasUnread) {
+        long ownBytes = unsent.totalPendingWriteBytes() + outbox.ownBytes() + waitingBytes;
+        boolean hadUnread = hasUnread;
+        hasUnread = ownBytes > 0;
+        if (hasUnread) {
+            Stream<EncodedBody> waitingBodies =
+                    waiting.stream().map(held -> held.response.body()).filter(Outbox::isLarge);
+            closeUnread(connections
+                    .unread()
+                    .fellBehind(
+                            this,
+                            ownBytes,
+                            Stream.concat(outbox.largeBodies(), waitingBodies).toList()));
+        } else if (hadUnread) {
             connections.unread().caughtUp(this);
         }
-        hasUnread = unsentBytes > 0;
     }
 
-    /** Closes the connection for unread replies. Any thread. It is deferred, as a reply may be in progress. */
-    private void endUnread() {
-        execute(() -> {
-            if (channel.isOpen() && shouldLog(ClosingLog.Kind.UNREAD)) {
-                LOG.warn(
-                        "closing connection from {}: {}, and all such hold over {} bytes",
-                        remoteAddress,
-                        ClosingLog.Kind.UNREAD,
-                        limits.unreadBytesMax());
+    /**
+     * Closes the connections that hold too much. Those of this event loop are closed at once, whoever has picked them,
+     * since the loop may serve thousands of others before it runs a task. This one may be in the middle of a reply.
+     */
+    private void closeUnread(List<ServerConnection> newlyPicked) {
+        newlyPicked.forEach(picked -> picked.execute(picked::endUnread));
+        for (ServerConnection picked : connections.unread().stillToClose()) {
+            if (picked.id != id && picked.channel.eventLoop().inEventLoop()) {
+                picked.endUnread();
             }
-            closeOurselves();
-        });
+        }
+    }
+
+    private void endUnread() {
+        connections.unread().closed(this);
+        if (!channel.isOpen()) {
+            return;
+        }
+        if (shouldLog(ClosingLog.Kind.UNREAD)) {
+            LOG.warn(
+                    "closing connection from {}: {}, and all such hold over {} bytes",
+                    remoteAddress,
+                    ClosingLog.Kind.UNREAD,
+                    limits.unreadBytesMax());
+        }
+        closeIsOurs = true;
+        channel.pipeline().firstContext().close(); // past TLS, which would wait for the peer to read its last record
     }
 
     @Override
@@ -612,6 +639,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     private void written(Future<? super Void> done) {
         if (hasUnread) {
+            connections.unread().caughtUp(this); // the peer reads, so it is not the first to be closed
             execute(this::countUnread); // later, as Netty still counts the bytes of this write
         }
         if (done.cause() instanceof IOException failure

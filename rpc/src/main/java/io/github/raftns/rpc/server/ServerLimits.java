@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * @param inFlightResume at that many or fewer it is read again
  * @param writeBufferLowBytes bytes waiting to be sent to one channel: below this it is read again
  * @param writeBufferHighBytes above this it is not read
- * @param unreadBytesMax bytes waiting to be sent to all channels; beyond that, those that have waited longest are
- *     closed
+ * @param unreadBytesMax bytes waiting to be sent to all channels; beyond that, those that have not read for longest
+ *     are closed
  * @param readBytesMax bytes of one read, which a channel keeps while it waits for its turn or is not read
  * @param backlog connections the kernel may hold before they are accepted
  * @param idleMax a channel that neither sent nor got a byte for so long is closed

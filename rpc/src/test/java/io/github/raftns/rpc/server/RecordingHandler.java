@@ -6,6 +6,7 @@ import io.github.raftns.rpc.message.Response;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** Remembers everything; answers only when told to. */
 final class RecordingHandler implements RequestHandler {
@@ -13,6 +14,7 @@ final class RecordingHandler implements RequestHandler {
     final List<Peer> opened = new CopyOnWriteArrayList<>();
     final List<Boolean> closed = new CopyOnWriteArrayList<>(); // by the peer?
     volatile Response inlineReply;
+    volatile Supplier<Response> newReply;
     volatile RuntimeException failure;
 
     @Override
@@ -23,6 +25,8 @@ final class RecordingHandler implements RequestHandler {
         }
         if (inlineReply != null) {
             call.reply(inlineReply);
+        } else if (newReply != null) {
+            call.reply(newReply.get());
         }
     }
 

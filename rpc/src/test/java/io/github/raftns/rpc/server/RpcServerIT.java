@@ -600,7 +600,7 @@ class RpcServerIT {
         int replyBytes = 1 << 20;
         int requests = 100; // far more replies than sockets hold
         start(ServerLimits.defaults().withWriteBuffer(8 << 10, 32 << 10).withUnreadBytesMax(7L * replyBytes / 2));
-        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        handler.newReply = () -> Response.ok(EncodedBody.owning(new byte[replyBytes]));
         RawFrame[] lookups =
                 IntStream.range(0, requests).mapToObj(RpcServerIT::lookup).toArray(RawFrame[]::new);
         List<RawPeer> silent = new ArrayList<>();
@@ -632,7 +632,7 @@ class RpcServerIT {
         start(ServerLimits.defaults()
                 .withWriteBuffer(replyBytes, 2 * replyBytes)
                 .withUnreadBytesMax(replyBytes + (1 << 20)));
-        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        handler.newReply = () -> Response.ok(EncodedBody.owning(new byte[replyBytes]));
         try (RawPeer reader = RawPeer.connect(server.port());
                 RawPeer first = RawPeer.connect(server.port());
                 RawPeer second = RawPeer.connect(server.port());
@@ -648,6 +648,58 @@ class RpcServerIT {
             handler.inlineReply = Response.ok();
             reader.send(lookup(2));
             assertThat(reader.read().headerText()).contains("\"opaque\":2");
+        }
+    }
+
+    @Test
+    void peersThatShareALargeBodyAllGetItThoughItsCopiesWouldExceedTheLimit() throws IOException {
+        int replyBytes = 12 << 20; // more than a socket holds
+        start(ServerLimits.defaults().withUnreadBytesMax(replyBytes + (2 << 20)));
+        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        long before = directBytes();
+        List<RawPeer> peers = new ArrayList<>();
+        try {
+            for (int i = 0; i < 12; i++) {
+                peers.add(RawPeer.connect(server.port()));
+                peers.getLast().send(lookup(1), lookup(2));
+            }
+            handler.calls(peers.size());
+            handler.opened.forEach(RpcServerIT::onLoopOf);
+
+            assertThat(directBytes() - before).isLessThan(replyBytes);
+            for (RawPeer peer : peers) {
+                assertThat(peer.read().bodyText()).hasSize(replyBytes);
+                assertThat(peer.read().bodyText()).hasSize(replyBytes);
+            }
+        } finally {
+            for (RawPeer peer : peers) {
+                peer.close();
+            }
+        }
+    }
+
+    @Test
+    void noFrameComesBetweenTheSlicesOfALargeBodyAndACloseWaitsForThem() throws IOException {
+        start(ServerLimits.defaults().withWriteBuffer(16 << 20, 32 << 20).withDrainMax(Duration.ofMinutes(1)));
+        List<String> parts = IntStream.range(0, 1_000)
+                .mapToObj(number -> (number + ",").repeat(3 * number))
+                .toList();
+        try (RawPeer peer = RawPeer.connect(server.port())) {
+            peer.send(binaryLookup(1), lookup(2), lookup(3));
+            List<Call> calls = handler.calls(3);
+            calls.get(0)
+                    .reply(Response.ok(EncodedBody.joined(
+                            parts.stream().map(EncodedBody::utf8).toList())));
+            calls.get(1).reply(Response.ok(EncodedBody.utf8("small")));
+            calls.get(2).reply(Response.error(17, "error"));
+            handler.opened.get(0).closeAfterReplies();
+            onLoopOf(handler.opened.get(0));
+
+            assertThat(peer.read().bodyText().equals(String.join("", parts)))
+                    .as("the large body is whole")
+                    .isTrue();
+            assertThat(peer.read().bodyText()).isEqualTo("small");
+            assertThat(peer.read().headerText()).contains("\"opaque\":3", "\"code\":17");
         }
     }
 
