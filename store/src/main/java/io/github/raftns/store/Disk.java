@@ -9,15 +9,27 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes, syncs and replaces files so that they survive a power failure.
+ * Writes, syncs and replaces files so that they survive a power failure. Other users get no rights to them.
  *
  * <p>Every failure is a {@link StoreFault} that names the path and what was tried. Any thread.
  */
 public final class Disk {
+    private static final int RIGHTS_OF_OTHERS = 0b111;
+    private static final String MODE = "unix:mode";
+
+    // The group keeps what the umask allows, since Kubernetes gives volumes to a group.
+    private static final FileAttribute<?> DIRECTORY_RIGHTS =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---"));
+    private static final FileAttribute<?> FILE_RIGHTS =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----"));
+
     private Disk() {}
 
     /** Syncs the content of a file, or the entries of a directory, to the disk. */
@@ -33,7 +45,7 @@ public final class Disk {
     /** Creates a directory, and syncs its parent, which must exist. */
     public static void createDirectory(Path directory) {
         try {
-            Files.createDirectory(directory);
+            Files.createDirectory(directory, DIRECTORY_RIGHTS);
         } catch (IOException e) {
             throw fault("create the directory", directory, e);
         }
@@ -42,7 +54,8 @@ public final class Disk {
 
     /** Writes and syncs a new file. It does not sync the directory entry. */
     public static void write(Path file, byte[] content) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
+        try (FileChannel channel =
+                FileChannel.open(file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), FILE_RIGHTS)) {
             ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -64,6 +77,14 @@ public final class Disk {
             throw fault("replace", file, e);
         }
         sync(file.toAbsolutePath().getParent());
+    }
+
+    /** Takes all rights from the users outside its group. The other bits stay, such as that which passes the group on. */
+    public static void closeToOthers(Path path) throws IOException {
+        int mode = (int) Files.getAttribute(path, MODE);
+        if ((mode & RIGHTS_OF_OTHERS) != 0) {
+            Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS);
+        }
     }
 
     /** The names in a directory, in order. */

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.store.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ final class UnsyncedFile {
     void write(String text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         Files.writeString(temporary, text, StandardCharsets.UTF_8);
+        Disk.closeToOthers(temporary);
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

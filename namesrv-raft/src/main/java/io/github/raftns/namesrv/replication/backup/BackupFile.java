@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -59,7 +60,14 @@ public final class BackupFile {
      */
     public static BackupHeader write(Path file, Reads state, UUID clusterId, UUID historyId, Instant time)
             throws IOException {
-        return overwrite(Files.createFile(file), state, StateRows.appliedPoint(state), clusterId, historyId, time);
+        return overwrite(
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                state,
+                StateRows.appliedPoint(state),
+                clusterId,
+                historyId,
+                time);
     }
 
     /** Does the same to a file that may exist, and gives the header this index, term and digest. */

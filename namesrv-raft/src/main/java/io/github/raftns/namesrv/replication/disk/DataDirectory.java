@@ -124,11 +124,14 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         }
     }
 
-    private DataDirectory prepared() throws DirectoryRefused {
+    private DataDirectory prepared() throws DirectoryRefused, IOException {
         boolean prepared = false;
         try {
             check(options); // another process may have changed it before this one had the lock
             replacement.finish();
+            for (String failure : DirectoryRights.closeToOthers(layout)) {
+                log.warn("other users can read this node's data; run chmod o= as the owner of {}", failure);
+            }
             prepared = true;
             return this;
         } finally {

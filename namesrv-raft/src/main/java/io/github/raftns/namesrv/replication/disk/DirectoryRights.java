@@ -1,0 +1,50 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import io.github.raftns.store.Disk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Keeps other users out of a data directory, however it was made. Closing the directory itself is enough, unless it
+ * belongs to another user, as a volume of Kubernetes does, or a part of it is linked to another disk.
+ */
+final class DirectoryRights {
+    private DirectoryRights() {}
+
+    /** Returns why other users can still read a part, for each such part. */
+    static List<String> closeToOthers(Layout layout) throws IOException {
+        Path root = layout.root().toRealPath();
+        boolean rootIsClosed = tryToClose(root, new ArrayList<>());
+        List<String> open = new ArrayList<>();
+        for (Path part : parts(layout)) {
+            if (!rootIsClosed || !part.toRealPath().startsWith(root)) {
+                tryToClose(part, open);
+            }
+        }
+        return open;
+    }
+
+    /** Leaves out the folder {@code raft} itself, whose link may lead to a disk that has other files too. */
+    private static List<Path> parts(Layout layout) {
+        Path raft = layout.log().getParent();
+        return Stream.of(layout.root(), raft, layout.state())
+                .filter(Files::isDirectory)
+                .flatMap(folder -> Disk.list(folder).stream())
+                .filter(part -> Files.exists(part) && !part.equals(raft) && Layout.isPartOfContent(part))
+                .toList();
+    }
+
+    private static boolean tryToClose(Path path, List<String> failures) {
+        try {
+            Disk.closeToOthers(path);
+            return true;
+        } catch (IOException refused) {
+            failures.add(refused.getMessage());
+            return false;
+        }
+    }
+}
