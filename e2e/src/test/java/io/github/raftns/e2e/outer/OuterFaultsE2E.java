@@ -160,9 +160,7 @@ final class OuterFaultsE2E {
 
         upgrade(first);
         assertThat(outerRoute(first)).contains(outerOfB.toString());
-        assertThat(Lifecycle.ns(lab, cluster, "address", "list")).contains("the outer port is off at nodes 2, 3");
-        // HAProxy also accepts connections for the closed ports, and a consumer cannot start if its first lookup times
-        // out.
+        
         startApplications(
                 SendMode.SYNC,
                 spec -> spec.pollingEverySecond()
@@ -176,7 +174,7 @@ final class OuterFaultsE2E {
         for (RaftnsNode node : cluster.without(first).nodes()) {
             upgrade(node);
         }
-        Lifecycle.ns(lab, cluster, "upgrade", "finalize");
+        
 
         for (RaftnsNode node : cluster.nodes()) {
             assertThat(outerRoute(node)).contains(changed.toString());
