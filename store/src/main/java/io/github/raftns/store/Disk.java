@@ -3,6 +3,7 @@ package io.github.raftns.store;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -22,12 +23,13 @@ import java.util.stream.Stream;
  */
 public final class Disk {
     private static final int RIGHTS_OF_OTHERS = 0b111;
+    private static final int PASSES_GROUP_ON = 1 << 10;
     private static final String MODE = "unix:mode";
 
     // The group keeps what the umask allows, since Kubernetes gives volumes to a group.
     private static final FileAttribute<?> DIRECTORY_RIGHTS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---"));
-    private static final FileAttribute<?> FILE_RIGHTS =
+    public static final FileAttribute<?> FILE_RIGHTS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----"));
 
     private Disk() {}
@@ -83,7 +85,12 @@ public final class Disk {
     public static void closeToOthers(Path path) throws IOException {
         int mode = (int) Files.getAttribute(path, MODE);
         if ((mode & RIGHTS_OF_OTHERS) != 0) {
-            Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS);
+            try {
+                Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS);
+            } catch (FileSystemException refused) {
+                // The systemd unit forbids every mode that has this bit (RestrictSUIDSGID).
+                Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS & ~PASSES_GROUP_ON);
+            }
         }
     }
 

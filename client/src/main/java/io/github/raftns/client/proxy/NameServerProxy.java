@@ -49,7 +49,9 @@ public final class NameServerProxy implements AutoCloseable {
         LastRoutes lastRoutes = new LastRoutes(ports.clock(), LAST_ROUTES_BYTES_MAX);
         Relay relay = new Relay(ports.calls(), ports.changes(), lastRoutes, ports.timeout());
         Duration drainMax = ports.timeout().plus(FLUSH_TIME);
-        ServerLimits limits = ServerLimits.defaults().withDrainMax(drainMax);
+        ServerLimits limits = ServerLimits.defaults()
+                .withDrainMax(drainMax)
+                .withUnreadBytesMax(Runtime.getRuntime().maxMemory() / 4 / addresses.size());
         List<RpcServer> servers = new ArrayList<>();
         try {
             for (InetSocketAddress address : addresses) {

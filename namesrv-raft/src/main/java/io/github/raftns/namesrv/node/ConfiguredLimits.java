@@ -70,7 +70,8 @@ final class ConfiguredLimits {
         if (low == 0) {
             low = Math.min(high, defaults.writeBufferLowBytes());
         }
-        // By default, direct memory is as large as the heap, and a buffer may be twice as large as its content.
+        // Large bodies wait on the heap, and the rest in direct memory, which is as large by default. Either may take
+        // twice the size of its content.
         long quarter = Runtime.getRuntime().maxMemory() / 4;
         return defaults.withIdleMax(config.idleClose())
                 .withBacklog(sockets.backlog())
@@ -80,7 +81,7 @@ final class ConfiguredLimits {
                 .withFrame(defaults.frame().withFrameBytesMax(config.frameBytesMax()));
     }
 
-    /** The outer port gets less direct memory, so that it cannot use up the share of the main port. */
+    /** The outer port gets less memory, so that it cannot use up the share of the main port. */
     static ServerLimits outerServer(NodeConfig config) {
         ServerLimits main = server(config);
         return main.withUnreadBytesMax(main.unreadBytesMax() / 4)

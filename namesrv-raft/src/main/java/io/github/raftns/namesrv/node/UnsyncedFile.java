@@ -40,8 +40,8 @@ final class UnsyncedFile {
 
     void write(String text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
-        Files.writeString(temporary, text, StandardCharsets.UTF_8);
-        Disk.closeToOthers(temporary);
+        Files.deleteIfExists(temporary);
+        Files.writeString(Files.createFile(temporary, Disk.FILE_RIGHTS), text, StandardCharsets.UTF_8);
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -14,7 +14,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * Writes the outgoing frames of one connection in order, batching small replies. A reply given while the channel is
@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 final class Outbox {
     private static final int BATCH_BYTES_MAX = 64 << 10;
     private static final int SMALL_BYTES_MAX = 16 << 10;
-    private static final int SLICE_BYTES = 64 << 10;
+    private static final int WHOLE_BYTES_MAX = 64 << 10;
+    private static final int SLICE_BYTES = 32 << 10;
 
     /** Tells this class from other parties that make a channel unwritable. */
     private static final int WRITABILITY_INDEX = 2;
@@ -51,6 +52,7 @@ final class Outbox {
     private final Runnable flushLater;
     private final Runnable flushed;
     private final GenericFutureListener<Future<? super Void>> written;
+    private final Consumer<EncodedBody> released;
     private final ReplyBatch batch = new ReplyBatch();
     private final Deque<Queued> queue = new ArrayDeque<>(0);
     private long queuedBytes; // of all frames in the queue, with what has been sent of the first
@@ -65,20 +67,23 @@ final class Outbox {
      * @param flushLater makes the event loop call {@link #flushAsPlanned} after its queued tasks
      * @param flushed runs after each flush, when the socket has taken what it can
      * @param written is notified when each write succeeds or fails
+     * @param released gets each large body once its last slice has been copied
      */
     Outbox(
             Channel channel,
             Runnable flushLater,
             Runnable flushed,
-            GenericFutureListener<Future<? super Void>> written) {
+            GenericFutureListener<Future<? super Void>> written,
+            Consumer<EncodedBody> released) {
         this.channel = channel;
         this.flushLater = flushLater;
         this.flushed = flushed;
         this.written = written;
+        this.released = released;
     }
 
     static boolean isLarge(EncodedBody body) {
-        return body.length() > SMALL_BYTES_MAX;
+        return body.length() > WHOLE_BYTES_MAX;
     }
 
     /** Holds back flushes while requests are being read. {@link #readingEnds} must follow. */
@@ -96,7 +101,7 @@ final class Outbox {
         if (isLarge(response.body())) {
             writeBatch();
             enqueue(ResponseEncoder.encodeSharingBody(channel.alloc(), request, response), response.body());
-        } else if (ReplyBatch.takes(response)) {
+        } else if (ReplyBatch.takes(response) && response.body().length() <= SMALL_BYTES_MAX) {
             batch.add(request, response.body());
             if (batch.bytes() >= BATCH_BYTES_MAX) {
                 flush();
@@ -145,13 +150,9 @@ final class Outbox {
         flushed.run();
     }
 
-    /** Returns the bytes that wait here, other than those of {@link #largeBodies}. */
+    /** Returns the bytes that wait here, other than those of large bodies. */
     long ownBytes() {
         return queuedOwnBytes;
-    }
-
-    Stream<EncodedBody> largeBodies() {
-        return queue.stream().map(Queued::largeBody).filter(Outbox::isLarge);
     }
 
     /** Drops the frames that wait, since the channel has closed. */
@@ -198,6 +199,9 @@ final class Outbox {
         if (last) {
             firstOffset = 0;
             count(queue.remove(), -1);
+            if (isLarge(first.largeBody())) {
+                released.accept(first.largeBody());
+            }
         }
         sliceUnsent = true;
         ChannelPromise promise = last ? first.sent() : newPromise();
@@ -218,9 +222,15 @@ final class Outbox {
         queuedOwnBytes +=
                 sign * (long) (queued.frame().length() - queued.largeBody().length());
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
-        if (unsent != null) { // Netty fires the event of this change later, so it does not lead back here
-            unsent.setUserDefinedWritability(
-                    WRITABILITY_INDEX, queuedBytes <= channel.config().getWriteBufferHighWaterMark());
+        if (unsent == null) {
+            return;
+        }
+        // Netty fires the event of such a change later, so it does not lead back here.
+        if (queuedBytes <= channel.config().getWriteBufferLowWaterMark()) {
+            unsent.setUserDefinedWritability(WRITABILITY_INDEX, true);
+        } else if (queuedBytes + unsent.totalPendingWriteBytes()
+                > channel.config().getWriteBufferHighWaterMark()) {
+            unsent.setUserDefinedWritability(WRITABILITY_INDEX, false);
         }
     }
 

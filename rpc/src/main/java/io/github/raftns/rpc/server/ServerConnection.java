@@ -6,7 +6,6 @@ import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
-import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.PreambleRefused;
@@ -34,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,7 +128,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             ServerTls tls) {
         this.id = id;
         this.channel = channel;
-        this.outbox = new Outbox(channel, this::flushLater, this::countUnread, this::written);
+        this.outbox = new Outbox(
+                channel,
+                this::flushLater,
+                this::countUnread,
+                this::written,
+                body -> connections.unread().release(this, body));
         this.outbound = new OutboundRequests(channel, outbox::send);
         this.connections = connections;
         this.handler = handler;
@@ -299,6 +302,9 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     private void answerOnLoop(RequestHeader header, Response response) {
+        if (Outbox.isLarge(response.body()) && channel.isActive()) {
+            connections.unread().hold(this, response.body());
+        }
         boolean canWrite = waiting.isEmpty() && channel.isWritable();
         if (canWrite || !channel.isActive()) {
             send(header, response);
@@ -450,7 +456,6 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         regulateReading();
         if (channel.isWritable()) {
-
             execute(this::sendWaiting); // later, as this may be in the middle of a write
         } else {
             countUnread();
@@ -465,19 +470,9 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             return; // the waiting replies will not be sent
         }
         long ownBytes = unsent.totalPendingWriteBytes() + outbox.ownBytes() + waitingBytes;
-        boolean hadUnread = hasUnread;
-        hasUnread = ownBytes > 0;
-        if (hasUnread) {
-            Stream<EncodedBody> waitingBodies =
-                    waiting.stream().map(held -> held.response.body()).filter(Outbox::isLarge);
-            closeUnread(connections
-                    .unread()
-                    .fellBehind(
-                            this,
-                            ownBytes,
-                            Stream.concat(outbox.largeBodies(), waitingBodies).toList()));
-        } else if (hadUnread) {
-            connections.unread().caughtUp(this);
+        if (hasUnread || ownBytes > 0) {
+            hasUnread = ownBytes > 0;
+            closeUnread(connections.unread().count(this, ownBytes));
         }
     }
 
@@ -639,7 +634,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     private void written(Future<? super Void> done) {
         if (hasUnread) {
-            connections.unread().caughtUp(this); // the peer reads, so it is not the first to be closed
+            connections.unread().hasRead(this);
             execute(this::countUnread); // later, as Netty still counts the bytes of this write
         }
         if (done.cause() instanceof IOException failure

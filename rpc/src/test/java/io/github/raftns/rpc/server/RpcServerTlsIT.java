@@ -225,6 +225,20 @@ class RpcServerTlsIT {
     }
 
     @Test
+    void theSlicesOfALargeBodyArriveWholeUnderTls() throws Exception {
+        start(selfSigned(TlsMode.ENFORCING));
+        int replyBytes = 6 << 20; // more than a socket holds
+        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        try (RawPeer peer = new RawPeer(TlsPeer.connect(server.port()))) {
+            peer.send(lookup(1));
+            handler.calls(1);
+            handler.callsBetweenReads();
+
+            assertThat(peer.read().bodyText()).hasSize(replyBytes);
+        }
+    }
+
+    @Test
     void tlsMayFollowAProxyHeader() throws Exception {
         start(selfSigned(TlsMode.ENFORCING));
         handler.inlineReply = Response.ok();

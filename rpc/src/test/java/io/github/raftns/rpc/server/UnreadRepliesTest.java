@@ -8,7 +8,6 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnreadRepliesTest {
@@ -26,34 +25,70 @@ class UnreadRepliesTest {
     @Test
     void theConnectionThatFellBehindFirstIsClosedFirst() {
         UnreadReplies unread = new UnreadReplies(100);
-        assertThat(unread.fellBehind(connection, 40, List.of())).isEmpty();
-        assertThat(unread.fellBehind(other, 40, List.of())).isEmpty();
-        assertThat(unread.fellBehind(connection, 60, List.of())).isEmpty();
+        assertThat(unread.count(connection, 40)).isEmpty();
+        assertThat(unread.count(other, 40)).isEmpty();
+        assertThat(unread.count(connection, 60)).isEmpty();
 
-        assertThat(unread.fellBehind(other, 50, List.of())).containsExactly(connection);
-        assertThat(unread.fellBehind(other, 100, List.of())).isEmpty();
+        assertThat(unread.count(other, 50)).containsExactly(connection);
+        assertThat(unread.count(other, 100)).isEmpty();
     }
 
     @Test
     void aConnectionWithALargeShareIsClosedBeforeOlderOnes() {
         UnreadReplies unread = new UnreadReplies(100);
-        assertThat(unread.fellBehind(connection, 10, List.of())).isEmpty();
+        assertThat(unread.count(connection, 10)).isEmpty();
 
-        assertThat(unread.fellBehind(other, 95, List.of())).containsExactly(other);
-        assertThat(unread.fellBehind(other, 90, List.of())).isEmpty();
+        assertThat(unread.count(other, 95)).containsExactly(other);
+        assertThat(unread.count(connection, 100)).isEmpty();
+    }
+
+    @Test
+    void aPickedConnectionIsNotCountedAgain() {
+        UnreadReplies unread = new UnreadReplies(100);
+        unread.count(other, 10);
+        unread.count(connection, 10);
+        assertThat(unread.count(other, 91)).containsExactly(other);
+
+        assertThat(unread.count(other, 91)).isEmpty();
+    }
+
+    @Test
+    void aConnectionWhosePeerHasReadIsClosedLast() {
+        UnreadReplies unread = new UnreadReplies(100);
+        unread.count(connection, 40);
+        unread.count(other, 40);
+
+        unread.hasRead(connection);
+
+        assertThat(unread.count(connection, 70)).containsExactly(other);
     }
 
     @Test
     void aBodyCountsOnceWhileAnyConnectionWaitsForIt() {
         UnreadReplies unread = new UnreadReplies(100);
-        List<EncodedBody> shared = List.of(EncodedBody.owning(new byte[80]));
-        assertThat(unread.fellBehind(connection, 5, shared)).isEmpty();
-        assertThat(unread.fellBehind(other, 5, shared)).isEmpty();
+        EncodedBody shared = EncodedBody.owning(new byte[80]);
+        unread.hold(connection, shared);
+        unread.hold(connection, shared);
+        unread.hold(other, shared);
+        assertThat(unread.count(other, 20)).isEmpty();
 
-        unread.caughtUp(connection);
+        unread.release(connection, shared);
+        unread.release(other, shared);
+        assertThat(unread.count(other, 21)).containsExactly(connection);
+        assertThat(unread.count(other, 100)).isEmpty();
+    }
 
-        assertThat(unread.fellBehind(connection, 5, List.of(EncodedBody.owning(new byte[80]))))
-                .containsExactly(other);
+    @Test
+    void aSharedBodyIsNoLargeShareOfAnyConnection() {
+        UnreadReplies unread = new UnreadReplies(100);
+        ServerConnection silent = connection(new EmbeddedChannel());
+        EncodedBody shared = EncodedBody.owning(new byte[80]);
+        unread.count(silent, 11);
+        unread.hold(connection, shared);
+        unread.hold(other, shared);
+        unread.count(connection, 5);
+
+        assertThat(unread.count(other, 5)).containsExactly(silent);
     }
 
     @Test
@@ -61,7 +96,7 @@ class UnreadRepliesTest {
         EmbeddedChannel picked = new EmbeddedChannel();
         ServerConnection first =
                 new ServerConnection(2, picked, connections, new RecordingHandler(), limits, ServerTls.disabled());
-        assertThat(connections.unread().fellBehind(first, limits.unreadBytesMax() + 1, List.of()))
+        assertThat(connections.unread().count(first, limits.unreadBytesMax() + 1))
                 .containsExactly(first);
         channel.pipeline().addLast(connection);
         picked.pipeline().addLast(first);
@@ -84,8 +119,7 @@ class UnreadRepliesTest {
         channel.runPendingTasks();
 
         assertThat(channel.outboundMessages()).hasSize(2);
-        assertThat(connections.unread().fellBehind(other, limits.unreadBytesMax(), List.of()))
-                .isEmpty();
+        assertThat(connections.unread().count(other, limits.unreadBytesMax())).isEmpty();
     }
 
     private void writable(boolean now) {

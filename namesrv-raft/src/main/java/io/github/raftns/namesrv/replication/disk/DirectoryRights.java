@@ -28,13 +28,24 @@ final class DirectoryRights {
         return open;
     }
 
-    /** Leaves out the folder {@code raft} itself, whose link may lead to a disk that has other files too. */
+    /**
+     * Returns only what the node owns. That leaves out the links of operators, and the folder {@code raft} itself, whose
+     * link may lead to a disk that has other files too.
+     */
     private static List<Path> parts(Layout layout) {
-        Path raft = layout.log().getParent();
-        return Stream.of(layout.root(), raft, layout.state())
-                .filter(Files::isDirectory)
-                .flatMap(folder -> Disk.list(folder).stream())
-                .filter(part -> Files.exists(part) && !part.equals(raft) && Layout.isPartOfContent(part))
+        Stream<Path> plain = Disk.list(layout.root()).stream()
+                .filter(entry -> !Files.isSymbolicLink(entry) && !entry.endsWith("lost+found"))
+                .filter(entry -> !Layout.isForeign(entry.getFileName().toString()));
+        Stream<Path> mayBeLinked = Stream.of(
+                layout.log(),
+                layout.meta(),
+                layout.snapshots(),
+                layout.savedState(),
+                layout.state(),
+                layout.setAside());
+        return Stream.concat(plain, mayBeLinked)
+                .filter(Files::exists)
+                .distinct()
                 .toList();
     }
 

@@ -55,6 +55,6 @@ final class OpenConnections {
 
     private void drop(Channel channel) {
         stopWaiting(channel);
-        channel.close();
+        channel.pipeline().firstContext().close(); // past TLS, which would wait for the client to read
     }
 }

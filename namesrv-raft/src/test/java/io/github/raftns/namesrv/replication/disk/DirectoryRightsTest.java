@@ -56,6 +56,16 @@ class DirectoryRightsTest {
         assertThat(modeOf(path.resolve(holdingData))).isEqualTo("750");
     }
 
+    @Test
+    void theTargetOfAnOperatorsLinkKeepsItsRights() throws Exception {
+        Directories.found(path, Founding.Source.NOTHING);
+        setMode(Files.createSymbolicLink(path.resolve("logs"), otherDisk), "755");
+
+        stateOf(path);
+
+        assertThat(modeOf(otherDisk)).isEqualTo("755");
+    }
+
     private static void setMode(Path file, String octal) throws IOException {
         Files.setAttribute(file, "unix:mode", Integer.parseInt(octal, 8));
     }
