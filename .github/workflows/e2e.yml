@@ -37,7 +37,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          fetch-depth: 0 # The upgrade tests build former releases.
+          fetch-depth: 0 # The upgrade tests build the former release.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
