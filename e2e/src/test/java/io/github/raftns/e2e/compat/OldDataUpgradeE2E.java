@@ -106,7 +106,8 @@ final class OldDataUpgradeE2E {
         restart(node, TestJvm.classPath());
         await().atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(node.readiness())
-                        .contains("feature level " + level, "ns upgrade finalize -n " + leader.address()));
+                        .contains(
+                                "feature level " + level, "ns upgrade finalize", "on the host of node " + leader.id()));
         await("the node to follow").atMost(WAIT_LIMIT).until(() -> {
             long committed = leader.meters().appliedIndex();
             return node.meters().appliedIndex() >= committed;

@@ -179,7 +179,8 @@ final class HostTroubleE2E {
             nodes.writes.awaitMore(100);
 
             nodes.assertEveryNodeHasAnswered();
-            assertThat(nodes.cluster.awaitLeader(WAIT_LIMIT).meters().removals()).isZero();
+            assertThat(nodes.cluster.awaitLeader(WAIT_LIMIT).meters().removals())
+                    .isZero();
             dns.recover();
             nodes.assertRecovered();
         }

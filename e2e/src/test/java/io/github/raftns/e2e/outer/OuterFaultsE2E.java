@@ -160,7 +160,7 @@ final class OuterFaultsE2E {
 
         upgrade(first);
         assertThat(outerRoute(first)).contains(outerOfB.toString());
-        
+
         startApplications(
                 SendMode.SYNC,
                 spec -> spec.pollingEverySecond()
@@ -174,7 +174,6 @@ final class OuterFaultsE2E {
         for (RaftnsNode node : cluster.without(first).nodes()) {
             upgrade(node);
         }
-        
 
         for (RaftnsNode node : cluster.nodes()) {
             assertThat(outerRoute(node)).contains(changed.toString());

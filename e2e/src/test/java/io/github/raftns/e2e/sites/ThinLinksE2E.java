@@ -277,7 +277,9 @@ final class ThinLinksE2E {
 
     private static boolean writes(RaftnsNode node) throws IOException {
         Map<String, String> item = Map.of("namespace", "test", "key", "key", "value", "value");
-        return RawClient.ask(node.address(), RequestCode.PUT_KV, item, WAIT_LIMIT).code() == ResponseCode.SUCCESS;
+        return RawClient.ask(node.address(), RequestCode.PUT_KV, item, WAIT_LIMIT)
+                        .code()
+                == ResponseCode.SUCCESS;
     }
 
     private static Duration since(long nanos) {

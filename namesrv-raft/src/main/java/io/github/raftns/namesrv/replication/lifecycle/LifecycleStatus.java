@@ -112,14 +112,14 @@ public record LifecycleStatus(
         String levels = "feature level " + self.membership().featureLevel() + ", and release " + self.version()
                 + " serves only from level " + Membership.LOWEST_FEATURE_LEVEL;
         if (reports.ownLeader().isEmpty()) {
-            return "this node's data has " + levels + ", and there is no leader to raise it. Start the missing"
-                    + " members, or run \"ns recover\" if their data is gone for good";
+            return "this node's data has " + levels
+                    + "; there is no leader to raise it yet. If that lasts, start the missing members";
         }
         return reports.ownLeader()
                 .filter(leader -> !leader.version().equals(self.version())
                         && leader.membership().isBelowLowestLevel())
-                .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize -n "
-                        + leader.node().remoting() + "\"")
+                .map(leader -> "the cluster runs at " + levels + ". Run \"ns upgrade finalize\" on the host of node "
+                        + leader.id())
                 .orElse("this node's data has " + levels + "; waiting for the leader to raise it");
     }
 

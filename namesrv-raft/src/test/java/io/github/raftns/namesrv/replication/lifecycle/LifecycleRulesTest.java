@@ -270,9 +270,9 @@ class LifecycleRulesTest {
         ReportBuilder self = follower(1).with(old);
 
         assertThat(statusOf(self, leader(2).with(old).running("0.7.0")).waitingFor())
-                .contains("feature level 1", "\"ns upgrade finalize -n host-2:9876\"");
+                .contains("feature level 1", "\"ns upgrade finalize\" on the host of node n2");
         assertThat(statusOf(self, leader(2).with(old)).waitingFor()).contains("waiting for the leader to raise it");
-        assertThat(statusOf(self).waitingFor()).contains("no leader", "Start the missing members");
+        assertThat(statusOf(self).waitingFor()).contains("no leader", "start the missing members");
     }
 
     private static LifecycleStatus statusOf(ReportBuilder self, ReportBuilder... others) {
