@@ -63,6 +63,16 @@ class FoundingIT {
     }
 
     @Test
+    void aHistoryBeginsAtTheLowestFeatureLevelThoughItsSourceHadALowerOne() throws Exception {
+        Founding usual = Directories.founding(Founding.Source.NOTHING);
+        try (DataDirectory directory = inspected(path)) {
+            directory.found(new Founding(usual.clusterId(), usual.history(), usual.source(), usual.members(), 1, true));
+
+            assertThat(directory.state().membership().featureLevel()).isEqualTo(5);
+        }
+    }
+
+    @Test
     void aFounderThatLosesItsSnapshotBeforeItsFirstStartIsDamaged() throws Exception {
         Directories.found(path, Founding.Source.NOTHING);
         Disk.deleteTree(path.resolve("raft/snapshot/snapshot_1"));
