@@ -109,7 +109,7 @@ class ServerConnectionTest {
         channel.writeInbound(request(1), request(2), request(3), request(4));
         handler.calls.get(0).reply(Response.ok());
         handler.calls.get(1).reply(Response.error(17, "no route"));
-        handler.calls.get(2).reply(Response.ok(EncodedBody.owning(new byte[1 << 20])));
+        handler.calls.get(2).reply(Response.ok(EncodedBody.owning(new byte[40_000])));
         handler.calls.get(3).reply(Response.ok());
         channel.runPendingTasks();
 
