@@ -96,7 +96,7 @@ final class SimulatedNativeClient {
                 hear(request, response, node, sent);
             }
         });
-        time.after(Duration.ofMillis(process.manner().timeoutMillis()), () -> {
+        time.after(Duration.ofMillis(process.manner().replyTimeoutMillis()), () -> {
             if (mine == turn) {
                 process.giveUp(channel);
                 goElsewhere();
