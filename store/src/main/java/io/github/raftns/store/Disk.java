@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -118,8 +119,9 @@ public final class Disk {
     /** The bytes of all files below a directory; files that vanish meanwhile do not count. */
     public static long bytesBelow(Path path) {
         try {
-            if (!Files.isDirectory(path)) {
-                return Files.size(path);
+            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+            if (!found.isDirectory()) {
+                return found.size();
             }
             try (Stream<Path> entries = Files.list(path)) {
                 return entries.mapToLong(Disk::bytesBelow).sum();
