@@ -27,25 +27,24 @@ class PlantedBugsTest {
     private static long firstSeed(PlantedBug bug) {
         return switch (bug) {
             case NO_EPOCH_FENCE, OLD_SIGNS_TOLD_AS_NEW -> 10_002;
-            case LEASES_TOO_LONG -> 10_003;
-            case PROOF_WITHOUT_AN_ANSWER -> 10_004;
-            case FORMER_TOPICS_KEPT -> 10_005;
-            case CLOCK_TOO_SLOW, NO_FENCE -> 10_006;
-            case BASE_UNCHECKED -> 10_007;
+            case FORMER_TOPICS_KEPT, PROOF_WITHOUT_AN_ANSWER -> 10_005;
+            case NO_FENCE, CLOCK_TOO_SLOW -> 10_006;
             case SILENCE_READ_AS_ANSWER -> 10_008;
-            case OWN_PAUSE_UNNOTICED -> 10_009;
-            case NO_EXPIRY -> 10_010;
-            case FENCE_BY_SILENCE_ALONE, REPORTS_TOO_SELDOM -> 20_001;
-            case CLOSED_REGISTRATION_APPLIED -> 20_003;
+            case OWN_PAUSE_UNNOTICED, BASE_UNCHECKED -> 10_009;
+            case LEASES_TOO_LONG -> 10_010;
+            case NO_EXPIRY -> 10_027;
+            case FENCE_BY_SILENCE_ALONE -> 20_002;
+            case REPORTS_TOO_SELDOM -> 20_003;
+            case CLOSED_REGISTRATION_APPLIED -> 20_006;
             case STALE_RENEWAL_ANSWERED -> 20_008;
-            case NO_TERM_FENCE -> 20_024;
+            case NO_TERM_FENCE -> 20_033;
             case CLOSE_MEANS_REMOVAL, OWN_CLOSE_COUNTED -> 30_001;
-            case NEW_CONNECTION_MEANS_NEW_PROCESS -> 30_003;
-            case PROBES_TOO_LATE -> 30_008;
+            case NEW_CONNECTION_MEANS_NEW_PROCESS -> 30_006;
             case ANSWERS_ON_CHANNELS_READ_AS_SILENCE -> 30_015;
-            case UNREGISTER_WITHOUT_EPOCH -> 30_020;
-            case OVERTAKEN_REGISTRATION_APPLIED -> 30_124;
-            case SIGNS_OF_MEMBERS_LOST -> 30_215;
+            case PROBES_TOO_LATE -> 30_019;
+            case UNREGISTER_WITHOUT_EPOCH -> 30_031;
+            case OVERTAKEN_REGISTRATION_APPLIED -> 30_126;
+            case SIGNS_OF_MEMBERS_LOST -> 30_294;
             default -> 10_001;
         };
     }
