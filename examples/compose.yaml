@@ -1,5 +1,5 @@
 # Runs three raftns nodes with unmodified RocketMQ and the example application. README.md has the commands.
-# It is for trying raftns: nothing is secured, and "docker compose down" discards the data.
+# It is for trying raftns: it has no access policy, and "docker compose down" discards the data.
 name: raftns-example
 
 x-name-servers: &name-servers ns-1:9876;ns-2:9876;ns-3:9876
@@ -7,6 +7,9 @@ x-name-servers: &name-servers ns-1:9876;ns-2:9876;ns-3:9876
 x-node: &node
   build: ..
   stop_grace_period: 30s
+  volumes: ["cluster-key:/etc/raftns:ro"]
+  depends_on:
+    cluster-key: {condition: service_completed_successfully}
 
 x-node-settings: &node-settings
   # Give every real cluster its own id, from uuidgen.
@@ -31,6 +34,13 @@ x-broker: &broker
     start_period: 2m
 
 services:
+  # Writes the key with which the nodes recognize each other.
+  cluster-key:
+    build: ..
+    entrypoint: [sh, -c, "[ -e cluster.pem ] || ns keygen cluster.pem"]
+    healthcheck: {disable: true}
+    volumes: ["cluster-key:/var/lib/raftns"]
+
   ns-1:
     <<: *node
     environment: {<<: *node-settings, RAFTNS_RAFT_NODE_ID: "1"}
@@ -129,6 +139,9 @@ services:
         target: /opt/orders.jar
         read_only: true
     depends_on: *proxy-has-started
+
+volumes:
+  cluster-key:
 
 configs:
   broker-a:

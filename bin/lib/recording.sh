@@ -81,6 +81,7 @@ run_recording_jvm() {
 list_classes() {
   local port=$((30000 + RANDOM % 2700)) training # below the ports of outgoing connections, above those of clusters
   write_training_configurations "$1" "$port" && : > "$1/log" && : > "$1/tls.properties" || exit
+  run_recording_jvm "$1/ns.log" "${LIBRARY_FLAGS[@]}" -cp "@$1/ns.path" "$NS_MAIN" keygen "$1/cluster.pem"
   start_recording_jvm "$1/log" "${NODE_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/node.list" -cp "@$1/node.path" \
     "-Dtls.config.file=$1/tls.properties" io.github.raftns.namesrv.node.CdsTrainingRun "$1/native" "$1"/{1,2}.properties
   training=$!

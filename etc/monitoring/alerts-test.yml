@@ -446,6 +446,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsAccessPolicyRefused",cluster="a",instance="n1"}', value: 1}
 
+  - name: an upgrade is not finalized
+    interval: 1m
+    input_series:
+      - {series: 'raftns_raft_port_open{cluster="a",instance="n1"}', values: '1+0x70'}
+      - {series: 'raftns_raft_port_open{cluster="b",instance="n1"}', values: '1+0x50 0+0x19'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="RaftnsRaftPortOpen",cluster="a",instance="n1"}', value: 1}
+
   - name: a renewal fails, and another succeeds once both files are written
     interval: 1m
     input_series:

@@ -337,6 +337,15 @@ groups:
             {{ or $labels.pod $labels.instance }} cannot use its changed certificate files, and keeps the old certificate.
           description: Search its log for event=tls-refused, and correct the files before the node restarts.
 
+      - alert: RaftnsRaftPortOpen
+        expr: raftns_raft_port_open == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.pod $labels.instance }} accepts Raft peers that do not have the cluster key."
+          description: An upgrade is not finalized. When all nodes run the new release, run `ns upgrade finalize`.
+
       - alert: RaftnsAccessPolicyRefused
         expr: raftns_access_policy_refused == 1
         for: 5m

@@ -40,11 +40,12 @@ javaOptions: []
 # Names of Secrets that you create. Nodes use their changed content without a restart. The modes raft.tls.mode,
 # raft.httpTls and tls.server.mode go into config.
 security:
-  # Holds the access policy as access.properties. It also ends the trust in loopback.
+  # Holds the access policy as access.properties.
   policySecret: ""
   # Holds tools.yml, with the key that "ns" uses inside the pods.
   nsCredentialsSecret: ""
-  # Holds tls.crt, tls.key and ca.crt for the Raft port. The certificate must name the pods in the headless Service.
+  # Holds tls.crt, tls.key and ca.crt for the Raft port, in place of the cluster key that the chart makes. The
+  # certificate must name the pods in the headless Service.
   raftTlsSecret: ""
   # The same for the remoting and HTTP ports. Its ca.crt also verifies the certificates of clients.
   tlsSecret: ""
@@ -101,7 +102,7 @@ outer:
   # NetworkPolicyPeers that may reach this port. If there are none, everyone may.
   clients: []
 
-# Closes the Raft port to everything but the cluster's own pods. Anyone who reaches that port can control the cluster.
+# Closes the Raft port to everything but the cluster's own pods.
 networkPolicy:
   enabled: true
   # NetworkPolicyPeers that may reach the remoting and HTTP ports. If there are none, everyone may.
@@ -132,7 +133,8 @@ probes:
     timeoutSeconds: 2
     failureThreshold: 3
 
-# Where the platform assigns the ids, as OpenShift does, set runAsUser, runAsGroup and fsGroup to null.
+# Where the platform assigns the ids, as OpenShift does, set runAsUser, runAsGroup and fsGroup to null. Elsewhere keep
+# fsGroup, through which a node reads its cluster key.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

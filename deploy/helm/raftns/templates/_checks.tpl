@@ -6,7 +6,6 @@
 {{- include "raftns.checkName" . -}}
 {{- include "raftns.checkMemory" . -}}
 {{- include "raftns.checkSettings" . -}}
-{{- include "raftns.checkRaftTlsMode" . -}}
 {{- include "raftns.checkAgainstRunningCluster" . -}}
 {{- end -}}
 
@@ -94,6 +93,7 @@
 {{- range $name, $_ := include "raftns.securityVariables" . | fromJson -}}
   {{- $_ := set $reasons $name "it follows from the Secrets in security" -}}
 {{- end -}}
+{{- $_ := set $reasons "RAFTNS_RAFT_CLUSTER_KEY" (include "raftns.clusterKeyName" . | printf "the key is in the Secret %s") -}}
 {{- $sources := dict -}}
 {{- range $name, $_ := include "raftns.configVariables" . | fromJson -}}
   {{- $_ := set $sources $name "config" -}}

@@ -8,6 +8,10 @@
 {{ include "raftns.name" . }}-headless
 {{- end -}}
 
+{{- define "raftns.clusterKeyName" -}}
+{{ include "raftns.name" . }}-cluster-key
+{{- end -}}
+
 {{/* What follows a pod's name in the DNS name of its own Service, whose address outlasts the pod. */}}
 {{- define "raftns.serviceDomain" -}}
 {{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}

@@ -37,10 +37,7 @@
 {{- define "raftns.securityDefaults" -}}
 {{- $secrets := include "raftns.secrets" . | fromJson -}}
 {{- $defaults := dict -}}
-{{- if hasKey $secrets "access-policy" -}}
-  {{- /* "kubectl port-forward" arrives over loopback. With the token, "kubectl exec" keeps its rights. */ -}}
-  {{- $_ := set $defaults "RAFTNS_RAFT_TRUST_LOOPBACK" "false" -}}
-{{- end -}}
+{{- $_ := set $defaults "RAFTNS_RAFT_HTTP_HOSTS" (printf "%s.%s" (include "raftns.name" .) (include "raftns.serviceDomain" .)) -}}
 {{- $_ := set $defaults "NS_TOKEN_FILE" "/var/lib/raftns/data/admin-token" -}}
 {{- if hasKey $secrets "remoting-tls" -}}
   {{- $_ := set $defaults "RAFTNS_TLS_SERVER_NEED_CLIENT_AUTH" "optional" -}}
@@ -74,19 +71,9 @@
     "RAFTNS_TLS_SERVER_AUTH_CLIENT" "true"
     "NS_TLS_CA" $trust
     "NS_TLS_SERVER_NAME" (include "raftns.certifiedName" .)) -}}
-{{- $variables := dict -}}
+{{- $variables := dict "RAFTNS_RAFT_CLUSTER_KEY" "/etc/raftns/cluster-key/cluster.pem" -}}
 {{- range $volume, $_ := include "raftns.secrets" . | fromJson -}}
   {{- $_ := merge $variables (get $byVolume $volume) -}}
 {{- end -}}
 {{- toJson $variables -}}
-{{- end -}}
-
-{{/* The mode has no default: enforcing would cut the first restarted pod off, and permissive protects nothing. */}}
-{{- define "raftns.checkRaftTlsMode" -}}
-{{- $hasSecret := hasKey (include "raftns.secrets" . | fromJson) "raft-tls" -}}
-{{- if and $hasSecret (not (hasKey (include "raftns.configVariables" . | fromJson) "RAFTNS_RAFT_TLS_MODE")) -}}
-  {{- include "raftns.refuse" (list
-    "security.raftTlsSecret needs raft.tls.mode in config. Set enforcing for a new cluster."
-    "For a running one, upgrade with permissive first.") -}}
-{{- end -}}
 {{- end -}}

@@ -185,6 +185,9 @@ spec:
             - name: tmp
               mountPath: /tmp
             # Whole directories, because Kubernetes does not update a file that is mounted with subPath.
+            - name: cluster-key
+              mountPath: /etc/raftns/cluster-key
+              readOnly: true
             {{- range $volume, $_ := merge (include "raftns.secrets" . | fromJson) (include "raftns.bundles" . | fromJson) }}
             - name: {{ $volume }}
               mountPath: /etc/raftns/{{ $volume }}
@@ -196,6 +199,12 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {}
+        # A single node needs no key, nor does one with raftTlsSecret. Any other says how to make one.
+        - name: cluster-key
+          secret:
+            secretName: {{ include "raftns.clusterKeyName" . }}
+            defaultMode: 0440
+            optional: true
         {{- range $volume, $secret := include "raftns.secrets" . | fromJson }}
         - name: {{ $volume }}
           secret:

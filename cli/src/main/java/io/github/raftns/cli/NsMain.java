@@ -18,6 +18,7 @@ import io.github.raftns.cli.command.inspect.InspectCommand;
 import io.github.raftns.cli.command.kv.ImportKvCommand;
 import io.github.raftns.cli.command.kv.KvCommand;
 import io.github.raftns.cli.command.manage.BackupCommand;
+import io.github.raftns.cli.command.manage.KeygenCommand;
 import io.github.raftns.cli.command.manage.LeaderCommand;
 import io.github.raftns.cli.command.manage.MemberCommand;
 import io.github.raftns.cli.command.manage.NewMember;
@@ -91,6 +92,7 @@ import picocli.CommandLine.ScopeType;
             UndrainCommand.class,
             FailoverCommand.class,
             VerifyCommand.class,
+            KeygenCommand.class,
             MemberCommand.class,
             LeaderCommand.class,
             BackupCommand.class,
@@ -121,7 +123,7 @@ public final class NsMain extends NsContext {
     static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
         line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));
-        Stream.of("inspect", "completion", "help", "version")
+        Stream.of("keygen", "inspect", "completion", "help", "version")
                 .map(line.getSubcommands()::get)
                 .forEach(NsMain::hideNetworkOptions);
         if (args.length == 0) {

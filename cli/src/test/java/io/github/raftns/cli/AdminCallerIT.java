@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AdminCallerIT {
     @RegisterExtension
@@ -24,15 +28,47 @@ class AdminCallerIT {
     void unreachableAndUnauthorizedNodesAreSkippedAndTheTokenIsSent() throws IOException {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
         cluster.node(1).close();
-        cluster.node(3).replies(reply(AdminResult.DONE, "node 4 votes"));
+        cluster.node(3).replies(reply(AdminResult.NOT_AUTHORIZED, "no"), reply(AdminResult.DONE, "node 4 votes"));
 
         Ns ns = Ns.ask(cluster.all(), "member", "promote", "4", "--token-file", token.toString());
 
         assertThat(ns).isEqualTo(new Ns(0, "node 4 votes\n", ""));
-        assertThat(cluster.node(3).adminRequests).singleElement().satisfies(request -> {
-            assertThat(request.getToken()).isEqualTo("secret");
-            assertThat(request.getPromoteMember().getNodeId()).isEqualTo("4");
-        });
+        assertThat(cluster.node(3).adminRequests)
+                .extracting(AdminRequest::getToken)
+                .containsExactly("", "secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"secret, true", "raftns-cluster-secret, false", "raftns-node-secret, false"})
+    void aTokenIsSentNeitherToANodeThatChecksSignaturesNorIfThisReleaseHasMadeIt(String secret, boolean checksSignature)
+            throws IOException {
+        Path token = Files.writeString(directory.resolve("token"), secret);
+        cluster.node(1)
+                .replies(reply(AdminResult.NOT_AUTHORIZED, "no").toBuilder()
+                        .setChecksSignature(checksSignature)
+                        .build());
+
+        assertThat(Ns.ask(List.of(cluster.node(1)), "member", "list", "--token-file", token.toString())
+                        .code())
+                .isOne();
+        assertThat(cluster.node(1).adminRequests)
+                .extracting(AdminRequest::getToken)
+                .containsExactly("");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aTokenMayComeFromAPipe() throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Process writer = new ProcessBuilder("sh", "-c", "echo secret > \"$0\"", pipe.toString()).start();
+        cluster.node(1).replies(reply(AdminResult.DONE, "node 4 votes"));
+
+        assertThat(Ns.ask(cluster.all(), "member", "promote", "4", "--token-file", pipe.toString())
+                        .code())
+                .isZero();
+        assertThat(writer.waitFor()).isZero();
     }
 
     @Test

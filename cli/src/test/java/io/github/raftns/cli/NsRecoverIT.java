@@ -98,6 +98,10 @@ class NsRecoverIT {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext("/admin", exchange -> {
             try (exchange) {
+                if (exchange.getRequestURI().getPath().equals("/admin/token-file")) {
+                    exchange.sendResponseHeaders(404, -1);
+                    return;
+                }
                 httpRequests.add(AdminRequest.parseFrom(exchange.getRequestBody()));
                 boolean expected = exchange.getRequestMethod().equals("POST")
                         && "application/x-protobuf"

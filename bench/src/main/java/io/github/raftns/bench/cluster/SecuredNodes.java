@@ -2,6 +2,7 @@ package io.github.raftns.bench.cluster;
 
 import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +31,9 @@ public record SecuredNodes(Map<String, String> settings, List<String> flags) {
             Instant now = Instant.now();
             TemporaryAuthority issuer =
                     new TemporaryAuthority("benchmarks", now.minusSeconds(60), now.plus(Duration.ofDays(30)));
-            TemporaryAuthority.replace(authority, issuer.pem());
+            PrivateFiles.replace(authority, issuer.pem());
             issuer.issue(List.of(NodePlace.LOOPBACK.host()), certificate, key);
-            TemporaryAuthority.replace(
+            PrivateFiles.replace(
                     policy,
                     "mode=enforce\nanonymous=broker\nkey.broker.role=broker\nkey.broker.secret=" + BROKER_KEY.secret());
             for (Path file : List.of(authority, certificate, key, policy)) {

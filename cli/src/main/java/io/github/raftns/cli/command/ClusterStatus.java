@@ -2,6 +2,7 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.inspect.HiddenCallers;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -223,6 +224,29 @@ public record ClusterStatus(List<Present> present, List<Absent> absent, List<Abs
                         + "; start the missing nodes, or if their data is lost for good, see docs/operations/recovery.md"
                 : "no node leads; if that lasts, check that the nodes reach each other's Raft ports,"
                         + " and run: ns member list";
+    }
+
+    /**
+     * Returns a problem if nodes accept Raft peers without the cluster key, as they do until an upgrade is finalized.
+     */
+    public Optional<String> openRaftPorts() {
+        List<String> open = present.stream()
+                .filter(node -> acceptsPlainPeers(node.status()))
+                .map(Present::id)
+                .toList();
+        return open.isEmpty()
+                ? Optional.empty()
+                : Optional.of("any host can join this cluster, because the Raft ports of the nodes " + open
+                        + " accept plain connections; when all nodes are upgraded, run: ns upgrade finalize");
+    }
+
+    public static boolean acceptsPlainPeers(NodeStatus status) {
+        return status.getRaftTlsMode().equals("permissive");
+    }
+
+    /** Returns whether a node has warnings that it shows only to an admin or an operator. */
+    public boolean hidesWarnings() {
+        return present.stream().anyMatch(node -> node.status().getWarningsList().contains(HiddenCallers.WARNING));
     }
 
     /** Returns whether a node reports a configuration error, or the nodes are not one cluster. */

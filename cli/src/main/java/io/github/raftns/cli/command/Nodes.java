@@ -6,6 +6,7 @@ import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.cli.node.NodeHttp;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Progress;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
@@ -66,6 +67,11 @@ public final class Nodes implements AutoCloseable {
 
     public Progress progress(NsContext ns) {
         return new Progress(this::nanoTime, this::pause, ns::note);
+    }
+
+    /** Signs all further requests with the token. */
+    void signWith(AdminToken token) {
+        client.signWith(token);
     }
 
     public NodeHttp http() {

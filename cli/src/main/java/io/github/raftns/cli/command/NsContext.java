@@ -6,6 +6,7 @@ import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NodeView;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import java.io.PrintWriter;
@@ -136,6 +137,38 @@ public class NsContext {
 
     public Nodes connect() throws CliFailure {
         return new Nodes(new NodeConnector(timeout, security().tls(), security().credentials()));
+    }
+
+    /** Returns the token that {@code --token-file} names. */
+    public Optional<AdminToken> givenToken() throws CliFailure {
+        return security.givenToken();
+    }
+
+    /**
+     * Lets further requests be signed with the admin token, if it was given or a node on this host has one that this
+     * user can read.
+     *
+     * @param httpAddresses the HTTP ports of nodes that may not serve
+     * @return whether there is a token
+     */
+    public boolean signWithToken(Nodes nodes, List<HostPort> httpAddresses) throws CliFailure {
+        Optional<AdminToken> token = givenToken();
+        if (token.isEmpty()) {
+            token = AdminTokens.ofLocalNode(nodes, addresses(), httpAddresses);
+        }
+        token.ifPresent(nodes::signWith);
+        return token.isPresent();
+    }
+
+    /** Does the same for a command that may be served without the token, and so goes on if its file is wrong. */
+    public boolean signWithTokenIfPossible(Nodes nodes) throws CliFailure {
+        addresses(); // their lack ends the command
+        try {
+            return signWithToken(nodes, List.of());
+        } catch (CliFailure unreadable) {
+            note("warning: " + unreadable.getMessage());
+            return false;
+        }
     }
 
     /**

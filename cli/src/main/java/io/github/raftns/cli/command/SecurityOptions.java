@@ -1,6 +1,7 @@
 package io.github.raftns.cli.command;
 
 import io.github.raftns.client.ClientOptions;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.tls.TlsFault;
@@ -21,6 +22,15 @@ public final class SecurityOptions {
             description = "Sign with the accessKey and secretKey of this file, which is like RocketMQ's tools.yml."
                     + " Default: NS_CREDENTIALS")
     private Path credentials;
+
+    @Option(
+            names = "--token-file",
+            scope = ScopeType.INHERIT,
+            paramLabel = "FILE",
+            defaultValue = "${env:NS_TOKEN_FILE}",
+            description = "Be an admin with this copy of admin-token from a node's data directory."
+                    + " Default: NS_TOKEN_FILE, or else the token of a node on this host, if you may read it")
+    private Path tokenFile;
 
     @Option(
             names = "--tls",
@@ -68,6 +78,7 @@ public final class SecurityOptions {
     private boolean unverified;
 
     private Loaded loaded; // null until the files are read
+    private Optional<AdminToken> token = Optional.empty();
 
     /** Holds what the files contain. */
     public record Loaded(Optional<TlsOptions> options, Optional<ClientTls> tls, Optional<Credentials> credentials) {
@@ -84,6 +95,14 @@ public final class SecurityOptions {
     }
 
     SecurityOptions() {}
+
+    /** Reads the file only once, since it may be a pipe. */
+    Optional<AdminToken> givenToken() throws CliFailure {
+        if (token.isEmpty() && given(tokenFile).isPresent()) {
+            token = Optional.of(AdminTokens.read(tokenFile));
+        }
+        return token;
+    }
 
     /** Reads the files at the first call, so that a wrong one is reported before any node is asked. */
     Loaded load() throws CliFailure {

@@ -3,6 +3,7 @@ package io.github.raftns.cli.node;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.BodyException;
@@ -48,6 +49,7 @@ import io.github.raftns.rpc.wire.ReplaceAddressReply;
 import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -70,8 +72,15 @@ public final class NodeConnection implements AutoCloseable {
     private final RpcConnection connection;
     private final Duration timeout;
     private final boolean encrypted;
+    private final NodeConnector.TokenSigner token;
 
-    NodeConnection(HostPort address, RpcConnection connection, Duration timeout, boolean encrypted) {
+    NodeConnection(
+            HostPort address,
+            RpcConnection connection,
+            Duration timeout,
+            boolean encrypted,
+            NodeConnector.TokenSigner token) {
+        this.token = token;
         this.encrypted = encrypted;
         this.address = address;
         this.connection = connection;
@@ -190,6 +199,11 @@ public final class NodeConnection implements AutoCloseable {
                 body(request),
                 timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
                 BucketReply.parser());
+    }
+
+    /** Returns the path of the node's admin token. It is empty unless the node runs on this host. */
+    public CompletableFuture<String> tokenFile() {
+        return raw(RequestCode.FIND_TOKEN).thenApply(path -> new String(path.toByteArray(), StandardCharsets.UTF_8));
     }
 
     /** Sends an administration command, with a timeout of its own. A refusal is a reply like any other. */
@@ -389,6 +403,7 @@ public final class NodeConnection implements AutoCloseable {
             Duration within,
             Function<IncomingResponse, CompletableFuture<T>> reading) {
         fields.put(ExtensionFields.REQUEST, "1");
+        token.signature(code, body).ifPresent(signature -> fields.put(AdminToken.FIELD, signature));
         return connection
                 .send(OutgoingRequest.of(code, fields, body), within)
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))

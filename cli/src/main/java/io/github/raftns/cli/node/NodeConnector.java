@@ -1,5 +1,6 @@
 package io.github.raftns.cli.node;
 
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.ClientSecurity;
@@ -7,6 +8,7 @@ import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.client.WebClient;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.SystemTime;
@@ -31,6 +33,7 @@ public final class NodeConnector implements AutoCloseable {
     private final NodeHttp http;
     private final Duration timeout;
     private final boolean encrypted;
+    private volatile Optional<AdminToken> token = Optional.empty();
 
     /**
      * Creates a connector that may use TLS, and a key that signs every request.
@@ -42,14 +45,16 @@ public final class NodeConnector implements AutoCloseable {
         this.encrypted = tls.isPresent();
         rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, credentials, time));
         connections = new ConnectionCache(rpc, time);
-        http = new NodeHttp(new WebClient(loops, time, rpc.resolver()), timeout, tls, credentials);
+        http = new NodeHttp(
+                new WebClient(loops, time, rpc.resolver()), timeout, tls, credentials, this::tokenSignature);
         rpc.warmUp();
     }
 
     /** Opens an uncached connection, or fails with {@link CallFailed} within the timeout. */
     public CompletableFuture<NodeConnection> connect(HostPort address) {
         return rpc.connect(address, timeout)
-                .thenApply(connection -> new NodeConnection(address, connection, timeout, encrypted))
+                .thenApply(
+                        connection -> new NodeConnection(address, connection, timeout, encrypted, this::tokenSignature))
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, timeout)));
     }
 
@@ -59,9 +64,24 @@ public final class NodeConnector implements AutoCloseable {
                 .call(
                         address,
                         timeout,
-                        connection -> request.apply(new NodeConnection(address, connection, timeout, encrypted)))
+                        connection -> request.apply(
+                                new NodeConnection(address, connection, timeout, encrypted, this::tokenSignature)))
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(
                         Futures.cause(fault) instanceof RpcException ? CallFailed.of(fault, timeout) : fault));
+    }
+
+    /** Signs all further requests with the admin token too. */
+    public void signWith(AdminToken admin) {
+        token = Optional.of(admin);
+    }
+
+    private Optional<String> tokenSignature(int code, EncodedBody body) {
+        return token.map(admin -> admin.sign(code, body.buffer(), time.millis()));
+    }
+
+    /** Signs a request with the admin token, if there is one. */
+    interface TokenSigner {
+        Optional<String> signature(int code, EncodedBody body);
     }
 
     public NodeHttp http() {

@@ -1,8 +1,10 @@
 package io.github.raftns.cli.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.client.WebClient;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.tls.ClientTls;
@@ -26,8 +28,15 @@ public final class NodeHttp {
     private final Duration timeout;
     private final Optional<ClientTls> tls;
     private final Optional<Credentials> credentials;
+    private final NodeConnector.TokenSigner token;
 
-    NodeHttp(WebClient web, Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
+    NodeHttp(
+            WebClient web,
+            Duration timeout,
+            Optional<ClientTls> tls,
+            Optional<Credentials> credentials,
+            NodeConnector.TokenSigner token) {
+        this.token = token;
         this.web = web;
         this.timeout = timeout;
         this.tls = tls;
@@ -37,6 +46,12 @@ public final class NodeHttp {
     /** Sends {@code GET /readyz}, which every node answers without TLS and without a key. */
     public WebClient.Reply readiness(HostPort address) throws CallFailed {
         return send(WebClient.WebRequest.get(address, "/readyz"));
+    }
+
+    /** Returns the same as {@link NodeConnection#tokenFile}. */
+    public String tokenFile(HostPort address) throws CallFailed {
+        WebClient.Reply reply = send(WebClient.WebRequest.get(address, "/admin/token-file"));
+        return reply.isOk() ? new String(reply.body().toByteArray(), StandardCharsets.UTF_8) : "";
     }
 
     /**
@@ -49,6 +64,8 @@ public final class NodeHttp {
             credentials.ifPresent(key -> headers.put("Authorization", basic(key)));
         }
         EncodedBody body = EncodedBody.owning(request.toByteArray());
+        token.signature(RequestCode.ADMINISTER_CLUSTER, body)
+                .ifPresent(signature -> headers.put(AdminToken.HEADER, signature));
         WebClient.Reply reply =
                 send(new WebClient.WebRequest(address, tls, "POST", "/admin", headers, body, REPLY_BYTES_MAX));
         if (reply.status() == FORBIDDEN) {

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * UPDATE_CONFIG (code 318)           a write, at most once          SYSTEM_BUSY
  * requests of brokers                refused: a broker must register with the nodes
  * requests of native clients         refused: they need no proxy
- * ADMINISTER_CLUSTER                 refused: a node on this host would trust it as a loopback request
+ * ADMINISTER_CLUSTER                 refused: a node of 0.7.0 on this host would trust it as a local request
  * </pre>
  *
  * <p>A request keeps its caller's signature and is marked as relayed, so the proxy's own key and certificate give it no

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * stock producer sends to two stock brokers. The broker of 5.5.0 gets a key once the audit has named it, and that of
  * 4.9.7 shows a certificate.
  *
- * <p>The rotation replaces the authority, the certificates of the nodes and of the broker, and the secrets of the nodes,
+ * <p>The rotation replaces the authority, the certificates of the nodes and of the broker, and the secrets of
  * the operator and the broker. Stock peers read their key and certificate only when they start, so the brokers are
  * restarted for it. The producer and the consumer run throughout, and so keep their secret.
  */
@@ -70,10 +70,9 @@ final class AccessRolloutE2E {
     private static final Keys NEW = Keys.of("new");
 
     /** The keys that are rotated. */
-    private record Keys(Credentials nodes, Credentials ops, Credentials broker) {
+    private record Keys(Credentials ops, Credentials broker) {
         static Keys of(String generation) {
             return new Keys(
-                    new Credentials("nodes", SECRET + generation + "-nodes"),
                     new Credentials("ops", SECRET + generation + "-ops"),
                     new Credentials("broker-a", SECRET + generation + "-broker"));
         }
@@ -112,10 +111,8 @@ final class AccessRolloutE2E {
     void noSendFailsFromOpenToEnforcedAndThroughARotation() throws Exception {
         startOpen();
         stillSends("open");
-        restartWithAuditAndPermissiveRaftTls();
-        stillSends("audit, Raft TLS permissive");
-        restartWithEnforcedRaftTls();
-        stillSends("audit, Raft TLS enforcing");
+        restartWithAudit();
+        stillSends("audit");
         auditNamesThoseWithoutAKeyAndThenStandsStill();
         usePolicy("enforce", "reader", FORMER);
         stillSends("enforce");
@@ -166,20 +163,13 @@ final class AccessRolloutE2E {
                         .consuming(ConsumeMode.PUSH, TOPIC, "rollout"));
     }
 
-    private void restartWithAuditAndPermissiveRaftTls() throws Exception {
+    private void restartWithAudit() throws Exception {
         files.trust(formerAuthority);
         files.writePolicy("audit", "reader", keys(FORMER));
         for (RaftnsNode node : cluster.nodes()) {
             files.issue(formerAuthority, node);
             files.writeTlsFile(node);
-            restart(node, files.nodeKeys(node));
-        }
-    }
-
-    private void restartWithEnforcedRaftTls() throws InterruptedException {
-        awaitStatus("no plain Raft connection", status -> !status.contains("still plain"));
-        for (RaftnsNode node : cluster.nodes()) {
-            restart(node, Map.of("raft.tls.mode", "enforcing"));
+            restart(node, files.nodeKeys());
         }
     }
 
@@ -300,7 +290,7 @@ final class AccessRolloutE2E {
             logs = paths.filter(path -> path.getFileName().toString().matches("\\d+-raftns-\\d\\.log"))
                     .toList();
         }
-        assertThat(logs).as("a log for each start of a node").hasSize(3 * NODES);
+        assertThat(logs).as("a log for each start of a node").hasSize(2 * NODES);
         for (Path log : logs) {
             assertThat(Files.readAllLines(log)).as("%s", log).isNotEmpty().noneMatch(line -> line.contains(SECRET));
         }
@@ -317,16 +307,15 @@ final class AccessRolloutE2E {
 
     private void usePolicy(String mode, String anonymous, Keys... generations)
             throws GeneralSecurityException, IOException {
-        awaitEvents(cluster.nodes(), "access-policy", 1, () -> files.writePolicy(mode, anonymous, keys(generations)));
+        awaitEvents(cluster.nodes(), "access-policy", () -> files.writePolicy(mode, anonymous, keys(generations)));
     }
 
-    /** A node logs the change once for the remoting port and once for the Raft port. */
     private static void changeCertificates(List<RaftnsNode> nodes, FileChange change)
             throws GeneralSecurityException, IOException {
-        awaitEvents(nodes, "tls", 2, change);
+        awaitEvents(nodes, "tls", change);
     }
 
-    private static void awaitEvents(List<RaftnsNode> nodes, String name, int count, FileChange change)
+    private static void awaitEvents(List<RaftnsNode> nodes, String name, FileChange change)
             throws GeneralSecurityException, IOException {
         long before = System.nanoTime();
         change.make();
@@ -334,16 +323,13 @@ final class AccessRolloutE2E {
             await("event=" + name + " of node " + node.id())
                     .atMost(TIMEOUT)
                     .until(() -> node.events().since(before).stream()
-                                    .filter(event -> event.name().equals(name))
-                                    .count()
-                            >= count);
+                            .anyMatch(event -> event.name().equals(name)));
         }
     }
 
     private static List<Credentials> keys(Keys... generations) {
         return Stream.concat(
-                        Stream.of(APP),
-                        Stream.of(generations).flatMap(keys -> Stream.of(keys.nodes(), keys.ops(), keys.broker())))
+                        Stream.of(APP), Stream.of(generations).flatMap(keys -> Stream.of(keys.ops(), keys.broker())))
                 .toList();
     }
 

@@ -44,7 +44,7 @@ final class FormatOneUpgradeE2E {
             killDuringMigration(cluster);
             cluster.restartAll();
 
-            assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(Membership.LOWEST_FEATURE_LEVEL);
+            assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(Membership.TLS_FEATURE_LEVEL);
             RecordedCluster.assertServed(cluster);
             try (NameServerClient client = NameServerClient.connect(cluster.nameServers())) {
                 Lifecycle.put(client, "after-upgrade");

@@ -12,9 +12,11 @@ import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.LogEvents;
+import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
@@ -95,6 +97,7 @@ final class RollingUpgradeE2E {
         assertThat(releases()).containsOnly(FORMER.version());
         rollTo(TestJvm.classPath());
         assertThat(releases()).doesNotContain(FORMER.version());
+        finalizeAndHeal();
 
         writer.kill();
         assertThat(producer.failedSends()).isEmpty();
@@ -121,9 +124,7 @@ final class RollingUpgradeE2E {
             await("a snapshot of node " + node.id())
                     .atMost(WAIT_LIMIT)
                     .until(() -> node.meters().snapshotIndex() > 0);
-            node.process().terminate(WAIT_LIMIT);
-            node.process().useClassPath(classPath);
-            node.process().restart();
+            restart(node, classPath);
             Lifecycle.awaitVoters(cluster);
             if (node != last) {
                 assertThat(releases()).hasSize(2);
@@ -132,17 +133,58 @@ final class RollingUpgradeE2E {
             }
             awaitTraffic();
             Lifecycle.verifyDeep(lab, cluster);
-            if (node == cluster.nodes().get(0)) {
-                healFromTheOtherRelease(node);
+            if (node == cluster.nodes().getFirst()) {
+                healUnderTheFormerRelease(node, classPath);
             }
         }
     }
 
-    /** An empty node can only join by installing the leader's snapshot. */
-    private void healFromTheOtherRelease(RaftnsNode node) throws InterruptedException {
+    /** An empty node can only join by installing the leader's snapshot, and one of this release refuses plain peers. */
+    private void healUnderTheFormerRelease(RaftnsNode node, String classPath) throws InterruptedException {
         Lifecycle.wipe(node);
         node.process().restart();
+        boolean isNew = classPath.equals(TestJvm.classPath());
+        if (isNew) {
+            await().atMost(WAIT_LIMIT)
+                    .untilAsserted(() -> assertThat(node.readiness()).contains("heal under 0.7.0"));
+            restart(node, FORMER.nodeClassPath());
+        }
         Lifecycle.awaitVoters(cluster);
+        if (isNew) {
+            restart(node, classPath);
+            Lifecycle.awaitVoters(cluster);
+        }
+    }
+
+    private static void restart(RaftnsNode node, String classPath) throws InterruptedException {
+        node.process().terminate(WAIT_LIMIT);
+        node.process().useClassPath(classPath);
+        node.process().restart();
+    }
+
+    /** After finalizing, an empty node of the former release is a stranger, and one with the key heals. */
+    private void finalizeAndHeal() throws IOException, InterruptedException {
+        ChildProcess status = Ns.start(lab, cluster.nameServers(), "status");
+        assertThat(status.awaitExit(WAIT_LIMIT)).isOne();
+        assertThat(status.toString()).contains("any host can join");
+        Lifecycle.ns(lab, cluster, "upgrade", "finalize");
+        Lifecycle.ns(lab, cluster, "status", "--wait");
+
+        RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
+        RaftnsNode node = cluster.without(leader).nodes().getFirst();
+        long wiped = System.nanoTime();
+        Lifecycle.wipe(node);
+        node.process().useClassPath(FORMER.nodeClassPath());
+        node.process().restart();
+        await("its refusal")
+                .atMost(WAIT_LIMIT)
+                .until(() -> leader.events().since(wiped).stream()
+                        .anyMatch(event -> event.line().contains("this server requires TLS")));
+        assertThat(node.isReady()).isFalse();
+
+        restart(node, TestJvm.classPath());
+        Lifecycle.awaitVoters(cluster);
+        awaitTraffic();
     }
 
     private Set<String> releases() {

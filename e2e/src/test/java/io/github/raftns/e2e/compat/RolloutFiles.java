@@ -5,6 +5,7 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,8 +28,6 @@ final class RolloutFiles {
     private static final String POLICY = """
             mode=%s
             anonymous=%s
-            members.key=nodes
-            key.nodes.role=operator
             key.ops.role=operator
             key.app.role=reader
             key.broker-a.role=broker
@@ -57,7 +56,7 @@ final class RolloutFiles {
         for (TemporaryAuthority authority : trusted) {
             bundle.append(authority.pem());
         }
-        TemporaryAuthority.replace(authorities(), bundle.toString());
+        PrivateFiles.replace(authorities(), bundle.toString());
     }
 
     /** @param keys the first with a name gives its {@code secret}, and another one its {@code secondSecret} */
@@ -68,7 +67,7 @@ final class RolloutFiles {
             text.append("key.%s.%s=%s\n"
                     .formatted(key.accessKey(), named.add(key.accessKey()) ? "secret" : "secondSecret", key.secret()));
         }
-        TemporaryAuthority.replace(policy(), text.toString());
+        PrivateFiles.replace(policy(), text.toString());
     }
 
     /**
@@ -104,16 +103,9 @@ final class RolloutFiles {
                         authorities().toString()));
     }
 
-    /** Returns the keys of the first rolling restart. */
-    Map<String, String> nodeKeys(RaftnsNode node) {
-        return Map.of(
-                "raft.accessPolicy", policy().toString(),
-                "raft.tls.mode", "permissive",
-                "raft.tls.certPath", certificate(node).toString(),
-                "raft.tls.keyPath", key(node).toString(),
-                "raft.tls.trustCertPath", authorities().toString(),
-                "raft.httpTls", "permissive",
-                "raft.hostSharePercent", "25");
+    /** Returns the keys of the rolling restart. */
+    Map<String, String> nodeKeys() {
+        return Map.of("raft.accessPolicy", policy().toString(), "raft.hostSharePercent", "25");
     }
 
     /**

@@ -91,7 +91,7 @@ final class SamplePoliciesE2E {
         Files.copy(node.dataDirectory().resolve("admin-token"), directory.resolve("copy-of-admin-token"));
 
         succeeds("status --nodes-only --wait");
-        for (String heading : List.of("Our own tools", "Cluster commands")) {
+        for (String heading : List.of("Our own tools", "The admin token")) {
             assertThat(Page.SECURITY.indentedLines(heading))
                     .isNotEmpty()
                     .allSatisfy(
@@ -148,7 +148,7 @@ final class SamplePoliciesE2E {
                         line -> line.split("\\.", -1)[1], line -> line.substring(line.indexOf('=') + 1)));
     }
 
-    /** Starts a node with TLS that does not trust loopback, as both pages set it up. */
+    /** Starts a node with TLS, as both pages set it up. */
     private RaftnsNode startNode(String policy) throws Exception {
         TemporaryAuthority authority = RolloutFiles.newAuthority("callers");
         new RolloutFiles(directory).trust(authority);
@@ -157,8 +157,7 @@ final class SamplePoliciesE2E {
         authority.issue(List.of("127.0.0.1"), certificate, key);
         Map<String, String> settings = new HashMap<>(RaftnsNode.WITH_CONTROLLER);
         settings.put("raft.accessPolicy", directory.resolve(policy).toString());
-        settings.put("raft.trustLoopback", "false");
-        settings.put("raft.httpTls", "permissive");
+
         cluster = RaftnsCluster.start(
                 lab,
                 1,

@@ -92,8 +92,9 @@ final class SecureClusterScriptE2E {
                         .contains("key broker at 127.0.0.1:", "certificate broker at 127.0.0.1:"));
         assertThat(new Scripts(scratch)
                         .run("ns", "member", "list", "-n", nameServers)
-                        .err())
-                .contains("not authorized");
+                        .out())
+                .as("with the token that ns finds")
+                .contains("voter");
         assertThat(new Scripts(scratch)
                         .run(
                                 "ns",

@@ -3,6 +3,8 @@ package io.github.raftns.e2e.containers;
 import static io.github.raftns.e2e.containers.Shell.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Page;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.RequestCode;
 import java.io.IOException;
@@ -55,8 +57,13 @@ final class ChartLifecycleE2E {
     }
 
     @Test
-    void theFounderThatLosesItsVolumeBeforeBootstrapUntilJoinsTheSameHistory() throws Exception {
+    void theFounderThatLosesItsVolumeBeforeBootstrapUntilJoinsTheSameHistoryWithAKeyThatWasMadeByHand()
+            throws Exception {
+        shell.run(
+                Page.KUBERNETES.block("The cluster key", 1).replace("bin/ns", "\"$1/bin/ns\""),
+                TestJvm.projectDirectory());
         nodes.install();
+        shell.run("kubectl -n mq exec raftns-0 -- cat /etc/raftns/cluster-key/cluster.pem | cmp - cluster.pem");
         String history = history();
         assertThat(nodes.kubectl("logs raftns-0")).contains("event=founding");
 

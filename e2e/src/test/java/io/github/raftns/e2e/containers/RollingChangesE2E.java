@@ -29,18 +29,25 @@ final class RollingChangesE2E {
         nodes.prepare();
     }
 
+    @Test
+    void anOpenInstallationOfTheFormerChartIsUpgradedWithoutANewStepAndClosedByFinalizing() throws Exception {
+        installFormerChart();
+
+        runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
+        assertThat(shell.run("! kubectl -n mq exec raftns-0 -- ns status")).contains("any host can join");
+
+        nodes.ns("upgrade finalize");
+        nodes.ns("status --wait");
+        nodes.assertHealthy(3);
+    }
+
     /** The certificate of the Raft port names no Service. */
     @Test
     void anInstallationOfTheFormerChartKeepsItsQuorumThroughAnUpgradeAndItsRollback() throws Exception {
-        Path former = FormerRelease.latest().treeWithArchive();
-        String image = Images.REGISTRY + "/raftns:" + FormerRelease.latest().version();
-        shell.run("docker build --quiet --build-arg BASE=eclipse-temurin:25-jre-noble --tag $1 \"$2\"", image, former);
-        Images.loadIntoCluster(shell, image);
         SecretFiles.write(shell, "enforce");
         nodes.kubectl("create secret generic raft-tls --from-file=raft-tls");
         nodes.addValues("security: {raftTlsSecret: raft-tls}\nconfig: {raft.tls.mode: enforcing}");
-        shell.run("helm install raftns \"$1/deploy/helm/raftns\" -n mq -f raftns.yaml --wait", former);
-        nodes.write();
+        installFormerChart();
 
         runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
 
@@ -55,20 +62,26 @@ final class RollingChangesE2E {
     }
 
     @Test
-    void twoUpgradesSecureARunningCluster() throws Exception {
+    void oneUpgradeSecuresARunningCluster() throws Exception {
         nodes.install();
         SecretFiles.write(shell, "audit");
         nodes.follow("Secure it", 2);
 
-        for (String mode : List.of("permissive", "enforcing")) {
-            nodes.changeValue("raft.tls.mode", mode);
-            runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
-        }
+        runWithQuorum(Page.KUBERNETES.block("Upgrade", 1));
 
         assertThat(nodes.ns("status --wait").lines())
                 .filteredOn(line -> line.matches(".* audit +\\w+ +enforcing.*"))
                 .hasSize(3);
         nodes.assertHealthy(3);
+    }
+
+    private void installFormerChart() throws Exception {
+        Path former = FormerRelease.latest().treeWithArchive();
+        String image = Images.REGISTRY + "/raftns:" + FormerRelease.latest().version();
+        shell.run("docker build --quiet --build-arg BASE=eclipse-temurin:25-jre-noble --tag $1 \"$2\"", image, former);
+        Images.loadIntoCluster(shell, image);
+        shell.run("helm install raftns \"$1/deploy/helm/raftns\" -n mq -f raftns.yaml --wait", former);
+        nodes.write();
     }
 
     /** A pod is ready only while it is a member in contact with a leader, so two ready pods are a quorum. */

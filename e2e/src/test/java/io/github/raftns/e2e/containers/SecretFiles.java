@@ -23,7 +23,7 @@ final class SecretFiles {
             throws IOException, GeneralSecurityException, InterruptedException {
         shell.run(Page.KUBERNETES.block("Secure it", 1));
         shell.run("sed -i \"s/^mode=enforce/mode=$1/\" policy/access.properties", policyMode);
-        issue(shell.file("raft-tls"), List.of(PODS));
+        issue(Files.createDirectories(shell.file("raft-tls")), List.of(PODS));
         Stream<String> services = IntStream.range(0, 5).mapToObj(pod -> "raftns-" + pod + ".mq.svc.cluster.local");
         issue(shell.file("tls"), Stream.concat(Stream.of(PODS), services).toList());
     }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.rpc.tls.NamedFile;
+import io.github.raftns.rpc.tls.PrivateFiles;
+import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.testkit.Group;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
@@ -68,7 +72,14 @@ final class ChartUpgradeE2E {
     }
 
     @Test
-    void anUpgradeKeepsTheClusterIdTheVolumesAndTheVoters() throws Exception {
+    void anUpgradeKeepsTheClusterIdTheKeyTheVolumesAndTheVoters() throws Exception {
+        String key = clusterKey();
+        Path file = lab.directory("key").resolve("cluster.pem");
+        PrivateFiles.create(file, key);
+        assertThat(ServerTls.ofClusterKey(new NamedFile("the cluster key", file))
+                        .lookAgain())
+                .isEqualTo(ServerTls.Look.RENEWED);
+
         assertThat(kubernetes.kubectl("get", "pod", "raftns-0", "--output=jsonpath={.spec.serviceAccountName}"))
                 .isEqualTo("nodes");
         assertThatThrownBy(() -> upgrade("clusterId=11111111-2222-3333-4444-555555555555"))
@@ -83,6 +94,12 @@ final class ChartUpgradeE2E {
         kubernetes.report(2, false);
         upgrade("image.tag=a,replicas=1,clusterId=" + Chart.CLUSTER_ID.toUpperCase(Locale.ROOT));
         awaitTags("a");
+        assertThat(clusterKey()).isEqualTo(key);
+    }
+
+    private String clusterKey() throws InterruptedException {
+        return kubernetes.kubectl(
+                "get", "secret", "raftns-cluster-key", "--template={{index .data \"cluster.pem\" | base64decode}}");
     }
 
     private void upgrade(String values) throws InterruptedException {

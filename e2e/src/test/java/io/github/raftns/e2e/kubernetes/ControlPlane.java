@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class ControlPlane {
         authority.issue(List.of("127.0.0.1"), directory.resolve("cert"), directory.resolve("key"));
         UUID token = UUID.randomUUID();
         Files.writeString(directory.resolve("tokens"), token + ",test,1,system:masters\n");
-        TemporaryAuthority.replace(Path.of(kubeconfig()), """
+        PrivateFiles.replace(Path.of(kubeconfig()), """
                 apiVersion: v1
                 kind: Config
                 current-context: test

@@ -173,19 +173,30 @@ final class HelmChartE2E {
     @Test
     void eachSecretIsMountedWhereItsVariablesPoint() throws Exception {
         Manifests manifests = chart.set("security.policySecret=policy,security.nsCredentialsSecret=ns")
-                .set("security.raftTlsSecret=raft,security.tlsSecret=remoting,config.raft.tls\\.mode=enforcing")
+                .set("security.raftTlsSecret=raft,security.tlsSecret=remoting")
                 .render();
 
         Map<String, String> files = Map.of(
-                "RAFTNS_RAFT_ACCESS_POLICY", "policy/access.properties",
-                "NS_CREDENTIALS", "ns/tools.yml",
-                "RAFTNS_RAFT_TLS_CERT_PATH", "raft/tls.crt",
-                "RAFTNS_RAFT_TLS_KEY_PATH", "raft/tls.key",
-                "RAFTNS_RAFT_TLS_TRUST_CERT_PATH", "raft/ca.crt",
-                "RAFTNS_TLS_SERVER_CERT_PATH", "remoting/tls.crt",
-                "RAFTNS_TLS_SERVER_KEY_PATH", "remoting/tls.key",
-                "RAFTNS_TLS_SERVER_TRUST_CERT_PATH", "remoting/ca.crt",
-                "NS_TLS_CA", "remoting/ca.crt");
+                "RAFTNS_RAFT_ACCESS_POLICY",
+                "policy/access.properties",
+                "RAFTNS_RAFT_CLUSTER_KEY",
+                "raftns-cluster-key/cluster.pem",
+                "NS_CREDENTIALS",
+                "ns/tools.yml",
+                "RAFTNS_RAFT_TLS_CERT_PATH",
+                "raft/tls.crt",
+                "RAFTNS_RAFT_TLS_KEY_PATH",
+                "raft/tls.key",
+                "RAFTNS_RAFT_TLS_TRUST_CERT_PATH",
+                "raft/ca.crt",
+                "RAFTNS_TLS_SERVER_CERT_PATH",
+                "remoting/tls.crt",
+                "RAFTNS_TLS_SERVER_KEY_PATH",
+                "remoting/tls.key",
+                "RAFTNS_TLS_SERVER_TRUST_CERT_PATH",
+                "remoting/ca.crt",
+                "NS_TLS_CA",
+                "remoting/ca.crt");
         files.forEach((variable, secretAndKey) -> {
             Path path = Path.of(manifests.environment().get(variable));
             YamlNode mount = manifests.container().items("volumeMounts").stream()
@@ -225,7 +236,10 @@ final class HelmChartE2E {
     /** Otherwise an upgrade that changes nothing would restart the pods, or give them another cluster id. */
     @Test
     void theSameValuesGiveTheSameManifests() throws Exception {
-        assertThat(chart.render()).isEqualTo(chart.render());
+        Manifests manifests = chart.render();
+
+        assertThat(manifests).isEqualTo(chart.render());
+        assertThat(manifests.all("Secret")).isEmpty();
     }
 
     @Test
@@ -273,7 +287,7 @@ final class HelmChartE2E {
                     javaOptions={-Draft.bootstrap=all}         | would override the chart
                     javaOptions={-Xmx8g}                       | would override the chart
                     podLabels.app\\.kubernetes\\.io/name=other | by which the Services find the pods
-                    security.raftTlsSecret=raft                | needs raft.tls.mode in config
+                    config.raft.clusterKey=/tmp/key            | the key is in the Secret raftns-cluster-key
                     security.policySecret=mode=enforce         | does not match pattern
                     security.tlsSecret=a,extraEnv[0].name=NS_TLS_CA | follows from the Secrets
                     security.tlsSecret=a,javaOptions={-Dtls.config.file=b} | beside security.tlsSecret
@@ -289,15 +303,13 @@ final class HelmChartE2E {
     }
 
     @Test
-    void anyKeyMayBeNestedAndTheSecuredChartTrustsTheTokenInPlaceOfLoopback() throws Exception {
+    void anyKeyMayBeNestedAndTheSecuredChartGivesNsTheToken() throws Exception {
         Chart secured = chart.set(
                         "security.policySecret=policy,security.tlsSecret=tls,security.trustBundle.configMap=bundle")
                 .set("config.tls.server.need.client.auth=require,config.tls.protocols={TLSv1.3,TLSv1.2}");
 
         assertThat(secured.render().environment())
                 .containsAllEntriesOf(Map.of(
-                        "RAFTNS_RAFT_TRUST_LOOPBACK",
-                        "false",
                         "NS_TOKEN_FILE",
                         "/var/lib/raftns/data/admin-token",
                         "RAFTNS_TLS_SERVER_NEED_CLIENT_AUTH",
@@ -306,8 +318,6 @@ final class HelmChartE2E {
                         "TLSv1.3,TLSv1.2",
                         "RAFTNS_TLS_SERVER_TRUST_CERT_PATH",
                         "/etc/raftns/remoting-trust/ca.crt"));
-        assertThat(secured.set("config.raft.trustLoopback=true").render().environment())
-                .containsEntry("RAFTNS_RAFT_TRUST_LOOPBACK", "true");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.rpc.tls.TlsOptions;
 import java.io.IOException;
@@ -58,10 +59,10 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
         Instant now = Instant.now();
         TemporaryAuthority authority =
                 new TemporaryAuthority("soak", now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(365)));
-        TemporaryAuthority.replace(files.resolve(AUTHORITY), authority.pem());
+        PrivateFiles.replace(files.resolve(AUTHORITY), authority.pem());
         authority.issue(List.of(NodePlace.LOOPBACK.host()), files.resolve("node.pem"), files.resolve("node.key"));
         authority.issue(List.of("broker.example"), files.resolve("broker.pem"), files.resolve("broker.key"));
-        TemporaryAuthority.replace(files.resolve("access.properties"), POLICY);
+        PrivateFiles.replace(files.resolve("access.properties"), POLICY);
 
         Map<String, String> settings = new TreeMap<>(RaftnsNode.WITH_CONTROLLER);
         settings.put("raft.accessPolicy", files.resolve("access.properties").toString());

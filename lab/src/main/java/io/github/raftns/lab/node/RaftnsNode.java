@@ -10,11 +10,16 @@ import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.UnorderedTopics;
+import io.github.raftns.rpc.tls.ClusterKey;
+import io.github.raftns.rpc.tls.PrivateFiles;
+import io.github.raftns.rpc.tls.TlsFault;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +39,9 @@ public final class RaftnsNode {
 
     /** Among the settings of a node, this gives it a free outer port. */
     public static final Map<String, String> WITH_OUTER_PORT = Map.of("raft.outerPort", "any");
+
+    /** All nodes that this JVM starts share it. A node of 0.7.0 ignores the file. */
+    private static final String CLUSTER_KEY = newClusterKey();
 
     private static final String CONFIG = "node.properties";
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
@@ -126,12 +134,35 @@ public final class RaftnsNode {
             properties.put("raft.outerPort", Integer.toString(lab.freePort()));
         }
         Path config = PropertiesFile.write(home.resolve(CONFIG), properties);
+        writeClusterKey(home, peers);
         JavaProgram program = NodeProgram.of(home, flags, "-c", config.toString())
                 .withClassPath(classPath)
                 .within(place.wrapper());
         LogEvents events = new LogEvents(ports.id());
         RestartableProcess process = new RestartableProcess(lab, name, home, program, Map.of(), events::read);
         return new RaftnsNode(ports, clusterId, home, properties, process, events);
+    }
+
+    /** A node that is alone gets no key, as by default. */
+    private static void writeClusterKey(Path home, List<Ports> peers) {
+        if (peers.size() == 1) {
+            return;
+        }
+        Path file = home.resolve(ClusterKey.FILE_NAME);
+        try {
+            PrivateFiles.replace(file, CLUSTER_KEY);
+            Files.setOwner(file, Files.getOwner(home));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static String newClusterKey() {
+        try {
+            return ClusterKey.generate();
+        } catch (TlsFault failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     private static Map<String, String> addressProperties(Ports ports) {
@@ -154,6 +185,7 @@ public final class RaftnsNode {
     /** Lists these nodes in its {@code raft.peers}. */
     public void listPeers(List<Ports> peers) {
         configure(Map.of("raft.peers", peerList(peers)));
+        writeClusterKey(home, peers);
     }
 
     /** Gives the stopped node other ports. Call {@link #listPeers} before it starts again. */

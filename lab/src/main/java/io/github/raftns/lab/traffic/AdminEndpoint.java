@@ -26,7 +26,7 @@ public final class AdminEndpoint {
     private final URI uri;
     private final Path tokenFile;
 
-    /** @param tokenFile the node's {@code admin-token}; if it cannot be seen from here, the node must be on loopback */
+    /** @param tokenFile the node's {@code admin-token} */
     public AdminEndpoint(HttpClient http, URI uri, Path tokenFile) {
         this.http = http;
         this.uri = uri;

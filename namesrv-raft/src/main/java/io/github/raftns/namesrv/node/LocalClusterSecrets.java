@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.store.Disk;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +35,7 @@ final class LocalClusterSecrets {
     /** All nodes have the same host, so they share one certificate. */
     private static final List<String> NODE_NAMES = List.of("127.0.0.1", "localhost");
 
-    /** This name must not be the host of a node, or the Raft port would accept a broker as a member. */
+    /** This name must not be the host of a node, whose Raft port may trust this authority if 0.7.0 has set it up. */
     private static final String BROKER_NAME = "broker";
 
     /** A RocketMQ 5.5.0 broker with an access key needs this provider to start, even if it checks no caller. */
@@ -112,7 +113,7 @@ final class LocalClusterSecrets {
     }
 
     private void writePolicyAndCredentials() throws IOException {
-        Credentials nodes = newKey("nodes");
+
         Credentials broker = newKey("broker");
         Credentials operator = newKey("operator");
         Credentials admin = newKey("admin");
@@ -122,10 +123,8 @@ final class LocalClusterSecrets {
                 # The access policy of all nodes. A change needs no restart.
                 mode=enforce
                 anonymous=reader
-                members.key=%s
                 cert.%s.role=broker
-                """.formatted(nodes.accessKey(), BROKER_NAME)
-                        + policyLines(nodes, "operator")
+                """.formatted(BROKER_NAME)
                         + policyLines(broker, "broker")
                         + policyLines(operator, "operator")
                         + policyLines(admin, "admin"));
@@ -157,6 +156,6 @@ final class LocalClusterSecrets {
     }
 
     private void write(String name, String text) throws IOException {
-        TemporaryAuthority.replace(staging.resolve(name), text);
+        PrivateFiles.replace(staging.resolve(name), text);
     }
 }

@@ -14,15 +14,16 @@ import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.lifecycle.NodeHost;
 import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
 import io.github.raftns.namesrv.replication.lifecycle.RaftRuntime;
+import io.github.raftns.namesrv.replication.lifecycle.UpgradeState;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.server.admin.AdminGateway;
-import io.github.raftns.namesrv.server.admin.AdminToken;
 import io.github.raftns.namesrv.server.console.Console;
 import io.github.raftns.namesrv.server.http.HttpEndpoint;
 import io.github.raftns.namesrv.server.http.HttpLimits;
 import io.github.raftns.namesrv.server.http.NodeRoutes;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.server.http.Route;
+import io.github.raftns.namesrv.server.http.TokenRoutes;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.rpc.server.RpcServer;
@@ -76,10 +77,11 @@ public final class NameServerNode implements AutoCloseable {
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
     private final AtomicBoolean closed = new AtomicBoolean();
     private final NodeContext context;
-    private final AdminToken token;
+
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
     private volatile Supplier<List<Member>> knownMembers = List::of; // empty until the lifecycle exists
+    private volatile Supplier<UpgradeState> upgradeState = () -> UpgradeState.UNKNOWN;
     private volatile NodeRuntime latest; // null before the first runtime; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
@@ -100,15 +102,15 @@ public final class NameServerNode implements AutoCloseable {
         toClose.push(securityTime::close);
         boolean made = false;
         try {
-            NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
+            NodeSecurity security =
+                    new NodeSecurity(config, () -> knownMembers.get(), () -> upgradeState.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
             if (config.dataDirectory().toFile().getUsableSpace() > 0) { // on a full disk, the owner is recorded later
                 recordOwner();
             }
-            token = loadToken();
-            AdminGateway admin =
-                    new AdminGateway(token, config.security().trustLoopback(), security.refusals, this::administer);
+
+            AdminGateway admin = new AdminGateway(security.access::isToken, security.refusals, this::administer);
             PeerNetwork network = new PeerNetwork(
                     config.dataDirectory(),
                     ConfiguredLimits.timing(config),
@@ -119,8 +121,8 @@ public final class NameServerNode implements AutoCloseable {
             toClose.push(network::close);
             lifecycle = newLifecycle(options, directory, network);
             knownMembers = lifecycle::knownMembers;
-            context = new NodeContext(
-                    config, options, security, directory, network, admin, token, lifecycle::wake, fatal);
+            upgradeState = lifecycle::upgradeState;
+            context = new NodeContext(config, options, security, directory, network, admin, lifecycle::wake, fatal);
             raftPort = new RaftPort(context, lifecycle, lifecycleTime);
             made = true;
         } finally {
@@ -143,8 +145,10 @@ public final class NameServerNode implements AutoCloseable {
         NameServerNode node = new NameServerNode(config, options, fatal);
         boolean started = false;
         try {
-            // The lifecycle's thread reads the directory and loads the state while this one opens the ports.
+            // The lifecycle's thread reads the directory and loads the state while this one prepares TLS and opens the
+            // ports.
             node.lifecycle.inspectAhead();
+            node.security().loadKeys();
             node.raftPort.open();
             node.startHttp();
             node.healthTime.every(IDLE_HEALTH_INTERVAL, node::reportIdleHealth);
@@ -171,16 +175,6 @@ public final class NameServerNode implements AutoCloseable {
             config.directoryOwner().ifPresent(owner -> owner.write(config.dataDirectory()));
         } catch (StoreFault unwritable) {
             throw new StartRefused(unwritable.getMessage(), unwritable);
-        }
-    }
-
-    private AdminToken loadToken() throws StartRefused {
-        try {
-            return AdminToken.load(config.dataDirectory());
-        } catch (IOException unusable) {
-            throw new StartRefused(
-                    config.dataDirectory().resolve(AdminToken.FILE_NAME) + " cannot be read or written: " + unusable,
-                    unusable);
         }
     }
 
@@ -213,7 +207,11 @@ public final class NameServerNode implements AutoCloseable {
         try {
             HttpEndpoint http = HttpEndpoint.start(
                     new InetSocketAddress(config.bindAddress(), config.httpPort()),
-                    Stream.concat(nodeRoutes().stream(), consoleRoutes().stream())
+                    Stream.of(
+                                    nodeRoutes(),
+                                    consoleRoutes(),
+                                    TokenRoutes.of(security().access.tokenFile()))
+                            .flatMap(List::stream)
                             .toList(),
                     HttpLimits.DEFAULT.withConnections(
                             OpenFiles.ofProcess(config.sockets().selectorThreads())
@@ -258,6 +256,17 @@ public final class NameServerNode implements AutoCloseable {
     }
 
     private CompletionStage<AdminReply> administer(AdminRequest request) {
+        Optional<String> obstacle = switch (request.getCommandCase()) {
+            case ADD_MEMBER -> security().whyAlone().map(why -> "no other node could join, because " + why);
+            case FINALIZE_UPGRADE ->
+                security().upgradeObstacles().stream()
+                        .findFirst()
+                        .map(why -> "finalizing would separate the nodes, because " + why);
+            default -> Optional.empty();
+        };
+        if (obstacle.isPresent()) {
+            return AdminReplies.now(AdminResult.REFUSED, obstacle.get());
+        }
         if (!request.hasBeginBackup() && !request.hasReadBackup()) {
             return raftPort.waitingFor()
                     .map(why -> AdminReplies.now(AdminResult.UNAVAILABLE, why))
@@ -284,14 +293,19 @@ public final class NameServerNode implements AutoCloseable {
                 .map(NodeRuntime::readiness)
                 .orElseGet(() -> new Readiness(
                         false,
-                        closed.get()
-                                ? "stopping"
-                                : raftPort.waitingFor()
-                                        .orElse(lifecycle.status().waitingFor()),
+                        closed.get() ? "stopping" : raftPort.waitingFor().orElseGet(this::whyLifecycleWaits),
                         Leadership.NONE.role().name(),
                         0,
                         "",
                         0));
+    }
+
+    /** A peer with which TLS fails looks to the lifecycle as if it were down, so that cause comes first. */
+    private String whyLifecycleWaits() {
+        return Stream.concat(
+                        security().peerProblems().stream(),
+                        Stream.of(lifecycle.status().waitingFor()))
+                .collect(Collectors.joining("; "));
     }
 
     /** Reports whether a rolling restart may go on to the next node. */
@@ -328,7 +342,9 @@ public final class NameServerNode implements AutoCloseable {
     }
 
     void reloadSecurityFiles() {
-        security().reload(this::countReload);
+        if (!closed.get()) { // or it could write to a directory that is no longer locked
+            security().reload(this::countReload);
+        }
     }
 
     private void countReload(ServerTls.Look look) {
@@ -386,11 +402,16 @@ public final class NameServerNode implements AutoCloseable {
     private final class Host implements NodeHost {
         @Override
         public RaftRuntime start(DiskState disk) throws CannotRun {
+            Optional<String> alone = security().whyAlone();
+            if (alone.isPresent() && disk.membership().members().size() > 1) {
+                throw new CannotRun("the cluster has other members, but " + alone.get());
+            }
             DiskProbe probe = new DiskProbe(config.dataDirectory());
             Optional<String> unwritable = probe.whyUnwritable(0);
             if (unwritable.isEmpty()) {
                 try {
-                    restoreOwnFiles();
+                    restoreOwner();
+                    security().restoreToken();
                     return start(disk, unwritable);
                 } catch (CannotRun failed) {
                     unwritable = Optional.of(probe.explain(failed.getMessage()).orElseThrow(() -> failed));
@@ -399,12 +420,12 @@ public final class NameServerNode implements AutoCloseable {
             return start(disk, unwritable);
         }
 
-        /** Writes the owner and token files again, as the directory may have been lost and healed since the start. */
-        private void restoreOwnFiles() throws CannotRun {
+        /** Writes the file of the owner again, as the directory may have been lost and healed since the start. */
+        private void restoreOwner() throws CannotRun {
             try {
                 recordOwner();
-                token.writeIfMissing(config.dataDirectory());
-            } catch (StartRefused | IOException unwritable) {
+
+            } catch (StartRefused unwritable) {
                 throw new CannotRun(
                         config.dataDirectory() + " cannot be written: " + unwritable.getMessage(), unwritable);
             }

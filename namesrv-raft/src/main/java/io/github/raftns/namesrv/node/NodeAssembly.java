@@ -376,7 +376,8 @@ final class NodeAssembly {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         troubles.addAll(core.proposals().troubles());
-        security.expiredRaftCertificate().ifPresent(troubles::add);
+        boolean leaderReachable = memberState.status().leaderReachable();
+        troubles.addAll(security.troubles(leaderReachable));
         if (core.hasProvisionalRoutes()) {
             troubles.add(ProvisionalRoutes.TROUBLE);
         }
@@ -393,7 +394,7 @@ final class NodeAssembly {
                 Stream.of(
                                 memberState.status().warnings().stream(),
                                 memberState.status().unreachable().stream(),
-                                security.warnings().stream(),
+                                security.warnings(leaderReachable).stream(),
                                 syncs
                                         .warning()
                                         .filter(line -> storage.state() instanceof StorageState.Writable)

@@ -4,7 +4,6 @@ import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.server.admin.AdminGateway;
-import io.github.raftns.namesrv.server.admin.AdminToken;
 
 /**
  * Holds the parts of a node that each runtime uses, and that remain when the runtime is replaced.
@@ -18,6 +17,6 @@ record NodeContext(
         DataDirectory directory,
         PeerNetwork network,
         AdminGateway admin,
-        AdminToken token,
+
         Runnable clusterChanged,
         NameServerNode.FatalErrorHandler fatal) {}

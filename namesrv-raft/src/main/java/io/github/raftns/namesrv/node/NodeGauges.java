@@ -277,12 +277,18 @@ final class NodeGauges {
                 () -> security.policyRefusal().isPresent() ? 1 : 0);
         metrics.gauge(
                 "raftns.raft.plain.links",
-                "Peer addresses with a plain Raft connection, in each direction; 0 if raft.tls.mode is disabled",
-                () -> security.peers.plainConnections().size());
+                "Peer addresses with a plain Raft connection, in each direction",
+                security.peers::plainLinks);
+        metrics.gauge(
+                "raftns.raft.port.open",
+                "1 while the Raft port accepts plain connections, until an upgrade is finalized",
+                () -> security.peers.acceptsPlain() ? 1 : 0);
         metrics.gauge(
                 "raftns.raft.certificate.expiry.timestamp.seconds",
-                "Expiry of the Raft port's certificate in Unix seconds; 0 while there is none",
-                () -> security.raft.notAfter().map(Instant::getEpochSecond).orElse(0L));
+                "Expiry of the Raft port's certificate in Unix seconds; 0 with a cluster key",
+                () -> security.raftCertificateExpiry()
+                        .map(Instant::getEpochSecond)
+                        .orElse(0L));
     }
 
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {

@@ -10,12 +10,11 @@ public interface ClusterAdministration {
     /**
      * Describes the sender of a command.
      *
-     * @param access whether it is a verified admin
+     * @param access whether it is a verified admin, or has signed with the token
      * @param host the address of the socket's own peer
      * @param address its address for the history of events
-     * @param onLoopback whether the socket's own peer is a loopback address, with no sign of a proxy
      */
-    record RequestOrigin(AccessDecision access, String host, String address, boolean onLoopback) {}
+    record RequestOrigin(AccessDecision access, String host, String address) {}
 
     /**
      * @param request the bytes of an {@code AdminRequest}, which are read before this returns

@@ -69,6 +69,7 @@ class AccessByRoleIT {
                 Role.ADDRESS_WRITER,
                 Role.OPERATOR);
         allow("REGISTER_BROKER UNREGISTER_BROKER QUERY_DATA_VERSION HEARTBEAT", Role.BROKER);
+        allow("FIND_TOKEN", Role.values());
         allow("REGISTER_TOPIC", Role.BROKER, Role.OPERATOR);
         allow(
                 "PUT_KV DELETE_KV WIPE_WRITE_PERMISSION ADD_WRITE_PERMISSION DELETE_TOPIC READ_CONFIG DIGEST_AT"
@@ -150,11 +151,21 @@ class AccessByRoleIT {
 
     @ParameterizedTest
     @CsvSource({"audit, 1", "off, 0"})
-    void theOtherModesServeEverythingButClusterCommands(String mode, int countedEach) throws Exception {
+    void theOtherModesServeEverythingButClusterCommandsAndChangesOfFailoverGroups(String mode, int countedEach)
+            throws Exception {
         usePolicy(mode, Role.NONE);
 
         for (Case request : cases()) {
-            if (request.isClusterCommand()) {
+            if (request.code() == RequestCode.FIND_TOKEN) {
+                assertEnforced(request, RequestSigner.NONE, true);
+            } else if (request.code() == RequestCode.ADMINISTER_FAILOVER) {
+                long refused = count(RefusalLog.Result.REFUSED);
+                send(request, RequestSigner.NONE);
+                assertThat(count(RefusalLog.Result.REFUSED) - refused)
+                        .as("%s", request)
+                        .isOne();
+                assertEnforced(request, request.signerWith(Role.ADMIN), true);
+            } else if (request.isClusterCommand()) {
                 assertEnforced(request, RequestSigner.NONE, false);
                 assertEnforced(request, request.signerWith(Role.ADMIN), true);
             } else {
@@ -335,7 +346,7 @@ class AccessByRoleIT {
 
     /**
      * Returns the reply, or nothing if the connection is closed instead. A oneway request is followed by one that is
-     * always answered. The PROXY header claims loopback, which must not count.
+     * always answered. A PROXY header comes first, which must change nothing.
      */
     private static Optional<IncomingResponse> send(Case request, RequestSigner signer)
             throws IOException, FrameException {

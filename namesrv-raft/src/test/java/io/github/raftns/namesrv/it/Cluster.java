@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.testing.ElectionControl;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
@@ -112,8 +113,7 @@ public final class Cluster implements AutoCloseable {
         Cluster cluster = prepare(root, count, settings);
         boolean started = false;
         try {
-            cluster.numbers().forEach(node -> cluster.launch(node, Membership.NEWEST_FEATURE_LEVEL, true));
-            cluster.stabilise();
+            cluster.startAll();
             started = true;
             return cluster;
         } finally {
@@ -121,6 +121,17 @@ public final class Cluster implements AutoCloseable {
                 cluster.close();
             }
         }
+    }
+
+    /** Starts all nodes and waits until they agree. */
+    void startAll() {
+        startAll(Membership.NEWEST_FEATURE_LEVEL);
+    }
+
+    /** Does the same for nodes of a release that supports this feature level. */
+    void startAll(int featureLevel) {
+        numbers().forEach(node -> launch(node, featureLevel, true));
+        stabilise();
     }
 
     /** Configures nodes that list each other, and starts none. */
@@ -177,6 +188,18 @@ public final class Cluster implements AutoCloseable {
 
     Path dataDirectory(int node) {
         return files.dataDirectory(node);
+    }
+
+    Path tokenFile(int node) {
+        return dataDirectory(node).resolve(AdminToken.FILE_NAME);
+    }
+
+    AdminToken token(int node) {
+        try {
+            return new AdminToken(Files.readString(tokenFile(node)).strip());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     DataOnDisk disk(int node) {
@@ -510,6 +533,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** One question over a connection of its own. */
+    <T> T askAsAdmin(int node, Function<NodeConnection, CompletableFuture<T>> question) {
+        try (NodeConnector admin = new NodeConnector(WAIT_LIMIT.dividedBy(3), Optional.empty(), Optional.empty())) {
+            admin.signWith(token(node));
+            return admin.call(member(node).remoting(), question).join();
+        }
+    }
+
     <T> T ask(int node, Function<NodeConnection, CompletableFuture<T>> question) {
         try (NodeConnection connection =
                 nativeClient.connect(member(node).remoting()).join()) {

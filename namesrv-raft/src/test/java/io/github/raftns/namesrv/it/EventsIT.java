@@ -66,7 +66,7 @@ class EventsIT {
     }
 
     private static List<Event> events(Cluster cluster, int node) {
-        return cluster.ask(node, connection -> connection.events(EventQuery.getDefaultInstance()))
+        return cluster.askAsAdmin(node, connection -> connection.events(EventQuery.getDefaultInstance()))
                 .getEventsList();
     }
 }

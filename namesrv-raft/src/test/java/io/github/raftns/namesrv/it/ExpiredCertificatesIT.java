@@ -24,8 +24,7 @@ class ExpiredCertificatesIT {
     @Test
     void lookupsAreAnsweredAndWritesFailUntilTheRaftCertificatesAreReplaced() throws Exception {
         SecurityFiles files = new SecurityFiles(directory.resolve("tls"));
-        Map<String, String> settings =
-                SecurityFiles.all(List.of(files.raftTls("enforcing"), Map.of("raft.maxStaleness", "3s")));
+        Map<String, String> settings = SecurityFiles.all(List.of(files.raftTls(), Map.of("raft.maxStaleness", "3s")));
         try (Cluster cluster = Cluster.start(directory, settings)) {
             assertThat(cluster.broker("broker-a")
                             .withTopics("Orders")

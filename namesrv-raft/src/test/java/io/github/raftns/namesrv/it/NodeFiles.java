@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.node.config.ConfigFile;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.testing.ClusterKeys;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
@@ -29,6 +30,7 @@ final class NodeFiles {
     NodeFiles(Path root, Map<String, String> common) {
         this.root = root;
         this.common = Map.copyOf(common);
+        ClusterKeys.writeInto(root);
     }
 
     /** Gives the next node its ports on 127.0.0.1, and returns its number. It lists only itself. */

@@ -72,7 +72,7 @@ final class Operator {
         AdminRequest list = AdminRequest.newBuilder()
                 .setListMembers(ListMembers.getDefaultInstance())
                 .build();
-        return cluster.ask(cluster.leader(), node -> node.administer(list, Cluster.WAIT_LIMIT))
+        return cluster.askAsAdmin(cluster.leader(), node -> node.administer(list, Cluster.WAIT_LIMIT))
                 .getCluster();
     }
 

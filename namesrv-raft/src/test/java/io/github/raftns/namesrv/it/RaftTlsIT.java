@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.request.access.RefusalLog;
-import io.github.raftns.rpc.tls.TemporaryAuthority;
+import io.github.raftns.rpc.tls.ClusterKey;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TlsOptions;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class RaftTlsIT {
-    /** A heartbeat of bolt, which the Raft port answers without looking at anything else. */
-    private static final byte[] HEARTBEAT = {1, 1, 0, 0, 1, 0, 0, 0, 7, 1, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
     @TempDir
     Path directory;
@@ -50,8 +46,7 @@ class RaftTlsIT {
         try (Cluster cluster = Cluster.start(
                 directory,
                 1,
-                SecurityFiles.all(
-                        List.of(files.raftTls("enforcing"), Map.of("raft.tls.sharedName", "nodes.example"))))) {
+                SecurityFiles.all(List.of(files.raftTls(), Map.of("raft.tls.sharedName", "nodes.example"))))) {
             assertThat(answers(cluster, SecurityFiles.sockets(files.issue("nodes.example", Duration.ofDays(1)))))
                     .isTrue();
 
@@ -78,14 +73,15 @@ class RaftTlsIT {
                     .untilAsserted(
                             () -> assertThat(cluster.counter(1, "raftns_access_refusals_total{result=\"refused\"}"))
                                     .isEqualTo(5));
-            assertThat(cluster.status(1).getWarningsList()).anyMatch(line -> line.contains("this server requires TLS"));
+            assertThat(TestNodes.refusals(cluster.node(1)).recent())
+                    .anyMatch(line -> line.contains("this server requires TLS"));
         }
     }
 
     @Test
     void aNodeTalksToNoPeerWhoseCertificateNamesNoMember() throws Exception {
         files.issue("stranger.example", Duration.ofDays(30));
-        try (Cluster cluster = Cluster.prepare(directory, 2, files.raftTls("enforcing"))) {
+        try (Cluster cluster = Cluster.prepare(directory, 2, files.raftTls())) {
             cluster.configure(2, "raft.tls.sharedName", "stranger.example");
             cluster.configure(
                     2, "raft.tls.certPath", files.file("stranger.example.pem").toString());
@@ -107,7 +103,7 @@ class RaftTlsIT {
     @Test
     void aNodeWhoseOwnCertificateWouldBeRefusedDoesNotStart() throws Exception {
         SecurityFiles foreign = new SecurityFiles(directory.resolve("foreign"));
-        try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls("permissive"))) {
+        try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls())) {
             cluster.configure(
                     1, "raft.tls.trustCertPath", foreign.file("ca.pem").toString());
             assertThatThrownBy(() -> cluster.start(1))
@@ -118,7 +114,7 @@ class RaftTlsIT {
     @Test
     void aNodeWhoseOwnCertificateHasExpiredServesAndReportsThat() throws Exception {
         files.issue("127.0.0.1", Duration.ofDays(-1));
-        try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls("enforcing"))) {
+        try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls())) {
             cluster.start(1);
             cluster.awaitReady(1);
 
@@ -137,27 +133,22 @@ class RaftTlsIT {
 
     @Test
     @Tag(Group.SLOW)
-    void twoRollingRestartsTurnTlsOnAndTheAuthorityThenChangesWithoutOne() throws Exception {
+    void oneRollingRestartReplacesTheClusterKeyByAnAuthorityWhichThenChangesWithoutOne() throws Exception {
         try (Cluster cluster = Cluster.start(directory, Map.of())) {
-            restart(cluster, 1, "permissive");
-            assertThat(ns(cluster, "status"))
-                    .contains("RAFT-TLS", "permissive", "disabled", "node 1: Raft connections are still plain");
-
-            restart(cluster, 2, "permissive");
-            restart(cluster, 3, "permissive");
-            Cluster.await(Cluster.WAIT_LIMIT)
-                    .untilAsserted(() -> assertThat(ns(cluster, "status")).doesNotContain("still plain"));
-            for (int node : cluster.numbers()) {
-                restart(cluster, node, "enforcing");
-            }
+            Path keyFile = directory.resolve(ClusterKey.FILE_NAME);
+            String keyText = Files.readString(keyFile);
+            PrivateFiles.replace(keyFile, keyText + Files.readString(files.file("127.0.0.1.pem")));
+            PrivateFiles.replace(files.file("ca.pem"), Files.readString(files.file("ca.pem")) + keyText);
+            cluster.numbers().forEach(node -> TestNodes.reloadFiles(cluster.node(node)));
+            cluster.numbers().forEach(node -> restart(cluster, node));
 
             SSLSocketFactory former = SecurityFiles.sockets(
                     TlsOptions.unverified().withCertificate(files.file("127.0.0.1.pem"), files.file("127.0.0.1.key")));
-            try (Socket open = connect(cluster, former)) {
-                assertThat(answers(open)).isTrue();
+            try (Socket open = RaftPortClient.connect(cluster, 1, former)) {
+                assertThat(RaftPortClient.answers(open)).isTrue();
                 long refused = TestNodes.refusals(cluster.node(1)).count(RefusalLog.Result.REFUSED);
                 rotateAuthority(cluster);
-                assertThat(answers(open))
+                assertThat(RaftPortClient.answers(open))
                         .as("a connection with a certificate of the former authority")
                         .isFalse();
                 assertThat(TestNodes.refusals(cluster.node(1)).count(RefusalLog.Result.REFUSED))
@@ -171,7 +162,7 @@ class RaftTlsIT {
 
             int joined = cluster.addNode();
             ns(cluster, "member", "add", cluster.member(joined).toString());
-            files.raftTls("enforcing").forEach((key, value) -> cluster.configure(joined, key, value));
+            files.raftTls().forEach((key, value) -> cluster.configure(joined, key, value));
             cluster.start(joined);
             cluster.healAndVerify();
         }
@@ -192,15 +183,16 @@ class RaftTlsIT {
                 Map.of("ca.pem", nextAuthority));
         for (Map<String, String> step : steps) {
             for (Map.Entry<String, String> file : step.entrySet()) {
-                TemporaryAuthority.replace(files.file(file.getKey()), file.getValue());
+                PrivateFiles.replace(files.file(file.getKey()), file.getValue());
             }
             cluster.numbers().forEach(node -> TestNodes.reloadFiles(cluster.node(node)));
             write(cluster);
         }
     }
 
-    private void restart(Cluster cluster, int node, String mode) {
-        files.raftTls(mode).forEach((key, value) -> cluster.configure(node, key, value));
+    private void restart(Cluster cluster, int node) {
+
+        files.raftTls().forEach((key, value) -> cluster.configure(node, key, value));
         cluster.stop(node);
         cluster.start(node);
         write(cluster);
@@ -223,26 +215,7 @@ class RaftTlsIT {
         return new Operator(cluster).run(command);
     }
 
-    private static Socket connect(Cluster cluster, SocketFactory sockets) throws IOException {
-        Socket socket = sockets.createSocket(
-                InetAddress.getLoopbackAddress(), cluster.member(1).raft().port());
-        socket.setSoTimeout((int) Cluster.WAIT_LIMIT.toMillis());
-        return socket;
-    }
-
     private static boolean answers(Cluster cluster, SocketFactory sockets) throws IOException {
-        try (Socket socket = connect(cluster, sockets)) {
-            return answers(socket);
-        }
-    }
-
-    /** Returns false if the node ends the connection without a byte. Silence fails the test. */
-    private static boolean answers(Socket socket) throws IOException {
-        try {
-            socket.getOutputStream().write(HEARTBEAT);
-            return socket.getInputStream().readNBytes(20).length > 0;
-        } catch (SSLException | SocketException ended) {
-            return false;
-        }
+        return RaftPortClient.answers(cluster, 1, sockets);
     }
 }

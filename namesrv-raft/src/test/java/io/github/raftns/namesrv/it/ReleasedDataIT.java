@@ -52,7 +52,7 @@ class ReleasedDataIT {
                 cluster.disk(node).unpack(resources + "/cluster-node-" + node);
             }
 
-            assertStartsWhole(cluster, RecordedGroups::assertOpened);
+            assertStartsWhole(cluster, RecordedGroups::assertOpened, Membership.LOWEST_FEATURE_LEVEL);
         }
     }
 
@@ -62,7 +62,7 @@ class ReleasedDataIT {
             cluster.files().unset(1, "raft.clusterId");
             cluster.disk(1).unpack(resources + "/single-node");
 
-            assertStartsWhole(cluster, RecordedGroups::assertOpened);
+            assertStartsWhole(cluster, RecordedGroups::assertOpened, Membership.LOWEST_FEATURE_LEVEL);
         }
     }
 
@@ -73,11 +73,12 @@ class ReleasedDataIT {
             Files.copy(recorded, backup);
         }
         try (Cluster cluster = Cluster.prepare(directory, 1, Map.of("raft.restoreFrom", backup.toString()))) {
-            assertStartsWhole(cluster, RecordedGroups::assertRestored);
+            assertStartsWhole(cluster, RecordedGroups::assertRestored, Membership.TLS_FEATURE_LEVEL);
         }
     }
 
-    private void assertStartsWhole(Cluster cluster, ObjIntConsumer<Cluster> assertGroups) throws IOException {
+    private void assertStartsWhole(Cluster cluster, ObjIntConsumer<Cluster> assertGroups, int level)
+            throws IOException {
         boolean hasFailover = featureLevel >= 2;
         if (hasFailover) {
             cluster.numbers().forEach(node -> RecordedGroups.enableFailover(cluster, node));
@@ -108,7 +109,7 @@ class ReleasedDataIT {
             }
         }
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
-        assertThat(operator.members().getFeatureLevel()).isEqualTo(Membership.LOWEST_FEATURE_LEVEL);
+        assertThat(operator.members().getFeatureLevel()).isEqualTo(level);
         if (featureLevel >= 5) {
             RecordedState.assertNewMarksAndMovedAddress(operator);
         }

@@ -84,7 +84,7 @@ class SecuredClusterIT {
                 SecurityFiles.all(List.of(
                         files.policy(POLICY),
                         files.remotingTls("enforcing"),
-                        files.raftTls("enforcing"),
+                        files.raftTls(),
                         Map.of("raft.httpTls", "enforcing", "raft.electionTimeout", "3s"))));
         cluster.numbers().forEach(cluster::start);
         cluster.numbers().forEach(cluster::awaitServing);
@@ -228,7 +228,7 @@ class SecuredClusterIT {
         }
         assertThat(ns(Role.OPERATOR, "status").output()).contains(": refused ");
         assertThat(ns(Role.READER, "status").output())
-                .contains("only an operator's key")
+                .contains("or an operator's key")
                 .doesNotContain("key east");
     }
 
@@ -285,7 +285,7 @@ class SecuredClusterIT {
                 .isZero();
         assertThat(log.messages())
                 .anyMatch(line -> line.matches(
-                        "event=cluster-command command=begin-backup by=\"anonymous at .*\" allowed-by=loopback"));
+                        "event=cluster-command command=begin-backup by=\"admin token at .*\" allowed-by=token"));
         assertThat(Files.readString(backup, StandardCharsets.ISO_8859_1)).doesNotContain("secret-of-");
         assertThat(new String(configuration.body().toByteArray(), StandardCharsets.UTF_8))
                 .contains("raft.accessPolicy=")
@@ -338,23 +338,26 @@ class SecuredClusterIT {
     }
 
     @Test
-    void overHttpAClusterCommandFromElsewhereNeedsAVerifiedAdmin() throws Exception {
-        assertThat(postFromElsewhere(files.trusting(), SecurityFiles.key(Role.OPERATOR)))
-                .isEqualTo(AdminResult.NOT_AUTHORIZED);
-        assertThat(postFromElsewhere(files.trusting(), SecurityFiles.key(Role.ADMIN)))
-                .isEqualTo(AdminResult.DONE);
-        assertThat(postFromElsewhere(adminCertificate, null)).isEqualTo(AdminResult.DONE);
+    void overHttpAClusterCommandNeedsAVerifiedAdminOrTheToken() throws Exception {
+        assertThat(post(files.trusting(), SecurityFiles.key(Role.OPERATOR))).isEqualTo(AdminResult.NOT_AUTHORIZED);
+        assertThat(post(files.trusting(), SecurityFiles.key(Role.ADMIN))).isEqualTo(AdminResult.DONE);
+        assertThat(post(adminCertificate, null)).isEqualTo(AdminResult.DONE);
         try (NodeConnector ns =
                 new NodeConnector(Cluster.WAIT_LIMIT, Optional.of(new ClientTls(files.trusting())), Optional.empty())) {
             AdminReply reply = ns.http().administer(cluster.files().http(1), listMembers());
-            assertThat(reply.getResult()).as("over loopback").isEqualTo(AdminResult.DONE);
+            assertThat(reply.getResult()).as("over loopback").isEqualTo(AdminResult.NOT_AUTHORIZED);
+            ns.signWith(cluster.token(1));
+            assertThat(ns.http()
+                            .administer(cluster.files().http(1), listMembers())
+                            .getResult())
+                    .isEqualTo(AdminResult.DONE);
         }
     }
 
-    private static AdminResult postFromElsewhere(TlsOptions tls, Credentials key) throws IOException {
+    private static AdminResult post(TlsOptions tls, Credentials key) throws IOException {
         HttpsURLConnection post = https("/admin", tls, key);
         post.setRequestProperty("Content-Type", "application/x-protobuf");
-        post.setRequestProperty("Forwarded", "for=127.0.0.2");
+
         post.setDoOutput(true);
         listMembers().writeTo(post.getOutputStream());
         return AdminReply.parseFrom(post.getInputStream()).getResult();

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.rpc.tls.TlsOptions;
 import io.netty.handler.ssl.JdkSslContext;
@@ -38,7 +39,7 @@ final class SecurityFiles {
         Instant now = Instant.now();
         authority = new TemporaryAuthority(
                 directory.getFileName().toString(), now.minus(Duration.ofDays(2)), now.plus(Duration.ofDays(365)));
-        TemporaryAuthority.replace(file("ca.pem"), authority.pem());
+        PrivateFiles.replace(file("ca.pem"), authority.pem());
         issue("127.0.0.1", Duration.ofDays(300));
     }
 
@@ -62,7 +63,7 @@ final class SecurityFiles {
 
     /** Writes the policy, and returns the setting that names it. */
     Map<String, String> policy(String text) throws IOException {
-        TemporaryAuthority.replace(file("policy"), text);
+        PrivateFiles.replace(file("policy"), text);
         return Map.of("raft.accessPolicy", file("policy").toString());
     }
 
@@ -93,9 +94,8 @@ final class SecurityFiles {
                 "true");
     }
 
-    Map<String, String> raftTls(String mode) {
+    Map<String, String> raftTls() {
         return Map.of(
-                "raft.tls.mode", mode,
                 "raft.tls.certPath", file("127.0.0.1.pem").toString(),
                 "raft.tls.keyPath", file("127.0.0.1.key").toString(),
                 "raft.tls.trustCertPath", file("ca.pem").toString());

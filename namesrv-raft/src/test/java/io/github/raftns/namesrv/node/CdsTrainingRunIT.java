@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.namesrv.testing.ClusterKeys;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -45,6 +46,7 @@ class CdsTrainingRunIT {
     }
 
     private static List<Path> configurations(Path directory, List<Integer> ports) throws IOException {
+        ClusterKeys.writeInto(directory);
         List<Path> files = new ArrayList<>();
         for (int node = 1; node <= 2; node++) {
             files.add(Files.writeString(directory.resolve(node + ".properties"), """

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.testing.ClusterKeys;
 import io.github.raftns.namesrv.testing.DatagramReceiver;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.KvKey;
@@ -232,6 +233,7 @@ class WatchdogOfNodeIT {
 
     private NodeConfig config(String more) throws Exception {
         Path directory = Files.createDirectories(temporary.resolve("node"));
+        ClusterKeys.writeInto(temporary);
         Path file = temporary.resolve("node.properties");
         Files.writeString(
                 file,

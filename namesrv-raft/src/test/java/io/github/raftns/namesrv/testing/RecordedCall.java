@@ -2,14 +2,19 @@ package io.github.raftns.namesrv.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingRequest;
+import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -19,6 +24,7 @@ public final class RecordedCall implements Call {
     private final Request request;
     private final Peer peer;
     private final CompletableFuture<Response> replied = new CompletableFuture<>();
+    private IncomingRequest sent;
     private Response response;
     private boolean closed;
 
@@ -26,6 +32,16 @@ public final class RecordedCall implements Call {
         this.header = header;
         this.request = request;
         this.peer = peer;
+    }
+
+    /** Returns a call whose request is signed with the admin token. */
+    public static RecordedCall ofAdmin(NativeRequest request, Peer peer, AdminToken token, long nowMillis) {
+        RecordedCall call =
+                new RecordedCall(new RequestHeader(request.code(), 0, 1, false, HeaderForm.JSON, null), request, peer);
+        String signature = token.sign(request.code(), request.body().buffer(), nowMillis);
+        call.sent =
+                new IncomingRequest(request.code(), new TreeMap<>(Map.of(AdminToken.FIELD, signature)), request.body());
+        return call;
     }
 
     public boolean isAnswered() {
@@ -67,7 +83,8 @@ public final class RecordedCall implements Call {
 
     @Override
     public IncomingRequest asSent() {
-        throw new UnsupportedOperationException("nodes pass nothing on");
+        assertThat(sent).as("the request as it was sent").isNotNull();
+        return sent;
     }
 
     @Override

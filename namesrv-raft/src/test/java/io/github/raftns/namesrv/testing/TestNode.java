@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.AccessPolicy;
+import io.github.raftns.namesrv.request.access.NodeSecrets;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
@@ -25,9 +26,11 @@ import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
@@ -150,6 +153,15 @@ public final class TestNode {
 
     public RecordedCall ask(Request request, TestPeer from) {
         return ask(request, from, null);
+    }
+
+    public RecordedCall askAsAdmin(NativeRequest request) {
+        AdminToken token = AdminToken.random();
+        access.use(new NodeSecrets(List.of(token), "", List.of()));
+        RecordedCall call = RecordedCall.ofAdmin(request, peer, token, time.millis());
+        router.handle(call);
+        time.advance(Duration.ZERO);
+        return call;
     }
 
     public RecordedCall askExtended(Request request) {

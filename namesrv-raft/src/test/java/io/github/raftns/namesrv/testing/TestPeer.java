@@ -58,7 +58,7 @@ public class TestPeer implements Peer {
     }
 
     @Override
-    public boolean isLoopback() {
+    public boolean isLocal() {
         return false;
     }
 

@@ -32,7 +32,8 @@ public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuff
     /** Returns the fields without those that let a request be replayed, for messages. */
     public static SortedMap<String, String> withoutProof(SortedMap<String, String> fields) {
         SortedMap<String, String> rest = new TreeMap<>(fields);
-        rest.keySet().removeAll(Set.of(Signatures.STOCK_FIELD, Signatures.NATIVE_FIELD, "SecurityToken"));
+        rest.keySet()
+                .removeAll(Set.of(Signatures.STOCK_FIELD, Signatures.NATIVE_FIELD, AdminToken.FIELD, "SecurityToken"));
         return rest;
     }
 

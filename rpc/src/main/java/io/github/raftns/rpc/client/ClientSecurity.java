@@ -31,6 +31,6 @@ public record ClientSecurity(Tls tls, RequestSigner signer) {
 
     /** Returns the security of a server's outgoing calls, which present its certificate if it has TLS. */
     public static ClientSecurity of(ServerTls own, RequestSigner signer) {
-        return new ClientSecurity((allocator, address) -> own.newClientHandler(allocator), signer);
+        return new ClientSecurity((allocator, address) -> own.newClientHandler(), signer);
     }
 }

@@ -161,6 +161,7 @@ public final class RequestDecoder {
                     RequestCode.WATCH,
                     RequestCode.END_WATCH,
                     RequestCode.ADMINISTER_CLUSTER,
+                    RequestCode.FIND_TOKEN,
                     RequestCode.OPEN_SESSION,
                     RequestCode.CLOSE_SESSION,
                     RequestCode.LOOKUP_TOPICS -> nativeRequest(header.code(), body);

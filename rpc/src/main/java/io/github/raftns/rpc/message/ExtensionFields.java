@@ -96,6 +96,9 @@ public final class ExtensionFields {
      */
     public static final String RELAYED = "raftnsRelayed";
 
+    /** In a request: any value asks for a reply without callers' addresses, even if the sender may see them. */
+    public static final String HIDE_CALLERS = "raftnsHideCallers";
+
     /** In a request: the version of the Java agent, which sends it on the connection of a stock client. */
     public static final String AGENT = "raftnsAgent";
 

@@ -94,6 +94,8 @@ public final class RequestCode {
 
     /** Membership, backup, recovery and upgrade commands; the bodies are in {@code admin.proto}. */
     public static final int ADMINISTER_CLUSTER = 29040;
+    /** Native: the path of this node's {@code admin-token} in UTF-8, or nothing for a caller on another host. */
+    public static final int FIND_TOKEN = 29041;
 
     /** Native: why a topic has the route that it has. The bodies of these five are in {@code inspection.proto}. */
     public static final int EXPLAIN_TOPIC = 29050;

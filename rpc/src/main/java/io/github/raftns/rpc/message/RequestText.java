@@ -49,6 +49,7 @@ public final class RequestText {
             case RequestCode.END_WATCH -> "end a watch";
             case RequestCode.ROUTES_CHANGED -> "note changed routes";
             case RequestCode.ADMINISTER_CLUSTER -> "run a cluster command";
+            case RequestCode.FIND_TOKEN -> "find the admin token";
             case RequestCode.EXPLAIN_TOPIC -> "explain a route";
             case RequestCode.LIST_EVENTS -> "list events";
             case RequestCode.DRAIN_BROKER -> "drain or undrain a broker";

@@ -30,8 +30,8 @@ public interface Peer {
     /** Returns the names in the peer's verified certificate, or none. The rules of {@link #isTls} apply. */
     List<String> certificateNames();
 
-    /** Returns whether the socket comes over loopback, is no sidecar's, and did not begin with a PROXY header. */
-    boolean isLoopback();
+    /** Returns whether the socket comes from this host, and did not begin with a PROXY header. */
+    boolean isLocal();
 
     /** Returns the handler's attachment, or null. Event loop of this peer only. */
     Object attachment();

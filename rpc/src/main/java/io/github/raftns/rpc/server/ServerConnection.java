@@ -181,7 +181,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
-    public boolean isLoopback() {
+    public boolean isLocal() {
         return !proxied && LocalSockets.isLocal(channel);
     }
 

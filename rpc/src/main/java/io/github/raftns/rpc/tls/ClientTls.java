@@ -86,8 +86,8 @@ public final class ClientTls {
         if (!options.verify()) {
             builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
         } else if (authorities.isPresent()) {
-            builder.trustManager(LoadedTls.certificates(
-                    authorities.get(), contents.authorities().orElseThrow()));
+            builder.trustManager(
+                    Pem.certificates(authorities.get(), contents.authorities().orElseThrow()));
         }
         try {
             context = builder.sslProvider(SslProvider.JDK)

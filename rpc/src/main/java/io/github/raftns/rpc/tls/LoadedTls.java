@@ -1,20 +1,16 @@
 package io.github.raftns.rpc.tls;
 
-import io.netty.buffer.ByteBufInputStream;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 
@@ -24,8 +20,14 @@ import javax.net.ssl.X509TrustManager;
  * @param client for connections to servers like this one; it shows the same certificate if it is asked for one
  * @param certificate the server's own
  * @param trust verifies clients against a file of authorities; empty if the server does not
+ * @param clusterKey present if the certificate is that of a cluster key
  */
-record LoadedTls(SslContext context, SslContext client, X509Certificate certificate, Optional<X509TrustManager> trust) {
+record LoadedTls(
+        Supplier<SSLEngine> server,
+        Supplier<SSLEngine> client,
+        X509Certificate certificate,
+        Optional<X509TrustManager> trust,
+        Optional<ClusterKey> clusterKey) {
     private static final String SELF_SIGNED_NAME = "raftns";
 
     /** Loads the certificate and key from the contents of the files. */
@@ -36,7 +38,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         if (!settings.verifyClients()) {
             server.trustManager(InsecureTrustManagerFactory.INSTANCE);
         } else if (contents.trusted().isPresent()) {
-            trust = Optional.of(MemberTrust.authorities(certificates(
+            trust = Optional.of(MemberTrust.authorities(Pem.certificates(
                     files.trusted().orElseThrow(), contents.trusted().get())));
             server.trustManager(trust.get());
         }
@@ -52,7 +54,9 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
             boolean mayHaveExpired)
             throws TlsFault {
         MemberTrust trust = new MemberTrust(
-                certificates(files.trusted().orElseThrow(), contents.trusted().orElseThrow()), hosts);
+                Pem.certificates(
+                        files.trusted().orElseThrow(), contents.trusted().orElseThrow()),
+                hosts);
         SslContextBuilder client = client(files, contents);
         LoadedTls tried = proven(
                 settings,
@@ -61,9 +65,13 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 Optional.of(trust),
                 files.chain() + " and " + files.key());
         try {
-            trust.checkOwn(certificates(files.chain(), contents.chain()), mayHaveExpired);
+            trust.checkOwn(Pem.certificates(files.chain(), contents.chain()), mayHaveExpired);
             return new LoadedTls(
-                    tried.context(), client.trustManager(trust).build(), tried.certificate(), tried.trust());
+                    tried.server(),
+                    engines(client.trustManager(trust).build()),
+                    tried.certificate(),
+                    tried.trust(),
+                    Optional.empty());
         } catch (CertificateException | SSLException refused) {
             throw new TlsFault(
                     files.chain() + ": with " + files.trusted().orElseThrow() + ", other nodes would refuse it: "
@@ -74,7 +82,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
 
     /** Returns a client that shows the certificate of the files, and checks no host name. */
     static SslContextBuilder client(TlsFiles files, TlsContents contents) throws TlsFault {
-        X509Certificate[] chain = certificates(files.chain(), contents.chain());
+        X509Certificate[] chain = Pem.certificates(files.chain(), contents.chain());
         return SslContextBuilder.forClient()
                 // The connection is given no host name. MemberTrust compares the certificate with all members' hosts.
                 .endpointIdentificationAlgorithm(null)
@@ -82,7 +90,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
     }
 
     private static SslContextBuilder server(TlsFiles files, TlsContents contents) throws TlsFault {
-        X509Certificate[] chain = certificates(files.chain(), contents.chain());
+        X509Certificate[] chain = Pem.certificates(files.chain(), contents.chain());
         return SslContextBuilder.forServer(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
 
@@ -110,8 +118,14 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
             SslContext client = limited(settings, asking)
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
                     .build();
-            X509Certificate certificate = TrialHandshake.between(client, trial);
-            return new LoadedTls(server.clientAuth(settings.clients().netty()).build(), client, certificate, trust);
+            X509Certificate certificate =
+                    TrialHandshake.between(engines(client).get(), engines(trial).get());
+            return new LoadedTls(
+                    engines(server.clientAuth(settings.clients().netty()).build()),
+                    engines(client),
+                    certificate,
+                    trust,
+                    Optional.empty());
         } catch (SSLException | IllegalArgumentException failed) {
             throw new TlsFault(
                     what + ": no handshake succeeds with them (does the key belong to the certificate? protocols "
@@ -119,6 +133,10 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                             + TlsFault.reason(failed),
                     failed);
         }
+    }
+
+    private static Supplier<SSLEngine> engines(SslContext context) {
+        return () -> context.newEngine(ByteBufAllocator.DEFAULT);
     }
 
     private static SslContextBuilder limited(TlsSettings settings, SslContextBuilder builder) {
@@ -130,26 +148,5 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
             builder.ciphers(settings.ciphers());
         }
         return builder;
-    }
-
-    static X509Certificate[] certificates(NamedFile file, ByteBuffer content) throws TlsFault {
-        Collection<X509Certificate> certificates;
-        try {
-            certificates = CertificateFactory.getInstance("X.509").generateCertificates(stream(content)).stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
-        } catch (CertificateException wrong) {
-            throw new TlsFault(
-                    file + ": holds no certificate that can be read; expected X.509 in PEM: " + TlsFault.reason(wrong),
-                    wrong);
-        }
-        if (certificates.isEmpty()) {
-            throw new TlsFault(file + ": holds no certificate; expected X.509 in PEM");
-        }
-        return certificates.toArray(new X509Certificate[0]);
-    }
-
-    private static InputStream stream(ByteBuffer content) {
-        return new ByteBufInputStream(Unpooled.wrappedBuffer(content));
     }
 }

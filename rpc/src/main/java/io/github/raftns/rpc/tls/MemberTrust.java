@@ -8,6 +8,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -19,9 +20,17 @@ final class MemberTrust implements X509TrustManager {
     private final X509TrustManager authorities;
     private final Supplier<List<String>> hosts;
 
+    /**
+     * The certificates of cluster keys that stand among the authorities, as they do while nodes change over from one.
+     */
+    private final List<X509Certificate> ofClusterKeys;
+
     MemberTrust(X509Certificate[] trusted, Supplier<List<String>> hosts) throws TlsFault {
         this.hosts = hosts;
         authorities = authorities(trusted);
+        ofClusterKeys = Stream.of(trusted)
+                .filter(certificate -> certificate.getSubjectX500Principal().equals(ClusterKey.SUBJECT))
+                .toList();
     }
 
     /** Returns a trust manager that checks only the authority, the dates and the usage of a certificate. */
@@ -67,6 +76,9 @@ final class MemberTrust implements X509TrustManager {
 
     /** Every member both dials and accepts, so its certificate must be good for both. */
     void check(X509Certificate[] chain) throws CertificateException {
+        if (ofClusterKeys.contains(chain[0])) {
+            return;
+        }
         List<String> names = CertificateNames.hosts(chain[0]);
         String certificate = "the certificate for " + names;
         try {

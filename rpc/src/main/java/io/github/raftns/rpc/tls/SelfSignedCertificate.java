@@ -3,6 +3,7 @@ package io.github.raftns.rpc.tls;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 
@@ -26,9 +27,18 @@ public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate)
                     keys.getPrivate(), self.sign(commonName, keys.getPublic(), FROM, UNTIL, new byte[0]));
         } catch (GeneralSecurityException failed) {
             throw new TlsFault(
-                    "this JVM cannot make the certificate of test mode (does it have the module jdk.crypto.ec?): "
+                    "this JVM cannot make a certificate (does it have the module jdk.crypto.ec?): "
                             + TlsFault.reason(failed),
                     failed);
+        }
+    }
+
+    /** Returns the certificate and then the key. */
+    String pem() throws TlsFault {
+        try {
+            return Pem.block("CERTIFICATE", certificate.getEncoded()) + Pem.block("PRIVATE KEY", key.getEncoded());
+        } catch (CertificateEncodingException failed) {
+            throw new TlsFault("this JVM cannot write a certificate: " + TlsFault.reason(failed), failed);
         }
     }
 

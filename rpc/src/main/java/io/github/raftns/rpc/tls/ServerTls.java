@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.tls;
 
 import io.github.raftns.rpc.model.Printable;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
+import java.nio.file.Files;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -34,12 +34,16 @@ public final class ServerTls {
 
     private static final String MADE = "made for as long as this process runs";
 
+    private static final Loader CLUSTER_KEY = (settings, files, contents) ->
+            ClusterKey.parse(files, contents.key()).load(files.key());
+
     private interface Loader {
         LoadedTls load(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault;
     }
 
     private final TlsSettings settings;
     private final Loader loader;
+
     private volatile LoadedTls current; // null while handshakes are refused
     private TlsContents inUse; // null without files; written only by load and lookAgain
     private TlsContents refused;
@@ -75,12 +79,26 @@ public final class ServerTls {
      * @throws TlsFault also if this server's own certificate would be refused, unless it has expired: that happens to
      *     a running server too, and must not keep it from starting again
      */
-    public static ServerTls loadMutual(TlsMode mode, TlsFiles files, Supplier<List<String>> hosts) throws TlsFault {
+    public static ServerTls loadMutual(TlsFiles files, Supplier<List<String>> hosts) throws TlsFault {
         AtomicBoolean first = new AtomicBoolean(true);
         return load(
-                new TlsSettings(mode, Optional.of(files), ClientCertificates.REQUIRE, true, List.of(), List.of()),
+                mutualSettings(files),
                 (settings, named, contents) ->
                         LoadedTls.mutual(settings, named, contents, hosts, first.getAndSet(false)));
+    }
+
+    /**
+     * Returns an instance that refuses all handshakes until {@link #lookAgain} has found a {@link ClusterKey} in the
+     * file, which other users must not be able to read. Both ends of a connection must then show a certificate of that
+     * file.
+     */
+    public static ServerTls ofClusterKey(NamedFile file) {
+        return new ServerTls(mutualSettings(new TlsFiles(file, file, Optional.empty(), Optional.empty())), CLUSTER_KEY);
+    }
+
+    private static TlsSettings mutualSettings(TlsFiles files) {
+        return new TlsSettings(
+                TlsMode.ENFORCING, Optional.of(files), ClientCertificates.REQUIRE, true, List.of(), List.of());
     }
 
     private static ServerTls load(TlsSettings settings, Loader loader) throws TlsFault {
@@ -148,8 +166,8 @@ public final class ServerTls {
 
     /**
      * Returns why the peer of an established connection would be refused now, if it would. Its certificate may have
-     * expired since, or its authority or its host may have been removed. Only if this server {@link
-     * #verifiesClients}.
+     * expired since, or its authority or its host may have been removed. Only if this server verifies
+     * its peers.
      */
     public Optional<String> whyNoLongerTrusted(SslHandler connection) {
         X509Certificate[] chain = peerChain(connection);
@@ -179,9 +197,24 @@ public final class ServerTls {
         return Optional.of(complaint).filter(text -> !text.isEmpty());
     }
 
+    /** Returns whether the certificate comes from a cluster key, or will once there is one. */
+    public boolean isOfClusterKey() {
+        return loader.equals(CLUSTER_KEY);
+    }
+
+    /** Returns the cluster key in use. */
+    public Optional<ClusterKey> clusterKey() {
+        return Optional.ofNullable(current).flatMap(LoadedTls::clusterKey);
+    }
+
+    /** Returns whether there is a certificate in use. */
+    public boolean hasCertificate() {
+        return current != null;
+    }
+
     /** Returns whether the certificate comes from files, which may change. */
     public boolean hasFiles() {
-        return current != null && settings.files().isPresent();
+        return settings.mode() != TlsMode.DISABLED && settings.files().isPresent();
     }
 
     /** Returns when the certificate in use expires, or nothing without TLS. */
@@ -191,16 +224,18 @@ public final class ServerTls {
     }
 
     /** Returns the handler for a new connection, or empty without TLS. Call it after {@link #prepared} is done. */
-    public Optional<SslHandler> newHandler(ByteBufAllocator allocator) {
-        return Optional.ofNullable(current).map(loaded -> loaded.context().newHandler(allocator));
+    public Optional<SslHandler> newHandler() {
+        return Optional.ofNullable(current)
+                .map(loaded -> new SslHandler(loaded.server().get()));
     }
 
     /**
      * Returns the handler of a connection to another server, which shows this server's certificate if it is asked for
-     * one. It verifies that server only after {@link #loadMutual}. Empty when there is no TLS.
+     * one. It verifies that server only if its TLS is mutual. Empty when there is no TLS.
      */
-    public Optional<SslHandler> newClientHandler(ByteBufAllocator allocator) {
-        return Optional.ofNullable(current).map(loaded -> loaded.client().newHandler(allocator));
+    public Optional<SslHandler> newClientHandler() {
+        return Optional.ofNullable(current)
+                .map(loaded -> new SslHandler(loaded.client().get()));
     }
 
     /**
@@ -212,8 +247,12 @@ public final class ServerTls {
             return Look.UNCHANGED;
         }
         TlsFiles files = settings.files().orElseThrow();
+        if (current == null && Files.notExists(files.key().file())) {
+            complaint = "";
+            return Look.UNCHANGED;
+        }
         try {
-            TlsContents contents = TlsContents.read(files, settings.verifyClients());
+            TlsContents contents = read(files);
             if (contents.equals(inUse)) {
                 refused = null; // so that the same bad files are reported again if they return
                 complaint = "";
@@ -238,14 +277,21 @@ public final class ServerTls {
         }
     }
 
+    private TlsContents read(TlsFiles files) throws TlsFault {
+        return isOfClusterKey()
+                ? TlsContents.readPrivate(files.key())
+                : TlsContents.read(files, settings.verifyClients());
+    }
+
     private void take(LoadedTls loaded, String from) {
         current = loaded;
         X509Certificate certificate = loaded.certificate();
         LOG.info(
-                "event=tls mode={} subject={} until={} from=\"{}\"",
+                "event=tls mode={} subject={} until={} from=\"{}\"{}",
                 settings.mode(),
                 Printable.quoted(certificate.getSubjectX500Principal().getName()),
                 certificate.getNotAfter().toInstant(),
-                from);
+                from,
+                loaded.clusterKey().map(ClusterKey::logFields).orElse(""));
     }
 }

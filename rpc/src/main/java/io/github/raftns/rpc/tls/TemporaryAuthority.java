@@ -1,14 +1,11 @@
 package io.github.raftns.rpc.tls;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -29,7 +26,7 @@ public final class TemporaryAuthority {
 
     /** Returns the authority's own certificate in PEM. */
     public String pem() throws GeneralSecurityException {
-        return pem("CERTIFICATE", certificate.getEncoded());
+        return Pem.block("CERTIFICATE", certificate.getEncoded());
     }
 
     /** Does the same as the other {@code issue}, for as long as the authority is valid. */
@@ -52,19 +49,7 @@ public final class TemporaryAuthority {
                 certificate.getNotBefore().toInstant(),
                 until,
                 CertificateSigner.hostExtensions(hosts, certificate.getPublicKey()));
-        replace(keyFile, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-        replace(certificateFile, pem("CERTIFICATE", issued.getEncoded()));
-    }
-
-    /** Replaces a file in one step with one that only its owner can read. */
-    public static void replace(Path file, String text) throws IOException {
-        Path fresh = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", null);
-        Files.move(Files.writeString(fresh, text), file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static String pem(String label, byte[] content) {
-        return "-----BEGIN " + label + "-----\n"
-                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content) + "\n-----END " + label
-                + "-----\n";
+        PrivateFiles.replace(keyFile, Pem.block("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        PrivateFiles.replace(certificateFile, Pem.block("CERTIFICATE", issued.getEncoded()));
     }
 }

@@ -1,10 +1,13 @@
 package io.github.raftns.rpc.tls;
 
+import io.github.raftns.rpc.model.ShellText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
 /**
@@ -22,6 +25,20 @@ record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> truste
         return new TlsContents(read(files.chain()), read(files.key()), trusted);
     }
 
+    /** Reads one file that holds both the certificates and the key, and that other users must not be able to read. */
+    static TlsContents readPrivate(NamedFile named) throws TlsFault {
+        ByteBuffer content = read(named);
+        try {
+            if (Files.getPosixFilePermissions(named.file()).contains(PosixFilePermission.OTHERS_READ)) {
+                throw new TlsFault(named + ": every user of this host can read it; run: chmod o= "
+                        + ShellText.quoted(named.file().toString()));
+            }
+        } catch (IOException unreadable) {
+            throw new TlsFault(named + ": cannot be read: " + TlsFault.reason(unreadable), unreadable);
+        }
+        return new TlsContents(content, content, Optional.empty());
+    }
+
     static ByteBuffer read(NamedFile named) throws TlsFault {
         try (InputStream in = Files.newInputStream(named.file())) {
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
@@ -31,6 +48,8 @@ record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> truste
             return ByteBuffer.wrap(bytes);
         } catch (NoSuchFileException missing) {
             throw new TlsFault(named + ": there is no such file", missing);
+        } catch (AccessDeniedException denied) {
+            throw new TlsFault(named + ": cannot be read by this user; make the user its owner", denied);
         } catch (IOException unreadable) {
             throw new TlsFault(named + ": cannot be read: " + TlsFault.reason(unreadable), unreadable);
         }

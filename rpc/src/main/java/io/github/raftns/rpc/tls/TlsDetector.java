@@ -58,7 +58,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
     }
 
     private void shakeHands(ChannelHandlerContext context, ByteBuf in) {
-        Optional<SslHandler> handler = tls.newHandler(context.alloc());
+        Optional<SslHandler> handler = tls.newHandler();
         if (handler.isPresent()) {
             context.pipeline().addAfter(context.name(), null, handler.get());
             context.pipeline().remove(this); // what was read goes to the next handler

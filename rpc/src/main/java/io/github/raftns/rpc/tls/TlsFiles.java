@@ -15,6 +15,8 @@ public record TlsFiles(NamedFile chain, NamedFile key, Optional<String> keyPassw
     /** Omits the password. */
     @Override
     public String toString() {
-        return chain + ", " + key + trusted.map(file -> ", " + file).orElse("");
+        return chain
+                + (key.equals(chain) ? "" : ", " + key)
+                + trusted.map(file -> ", " + file).orElse("");
     }
 }

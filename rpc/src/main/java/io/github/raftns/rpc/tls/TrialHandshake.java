@@ -1,7 +1,5 @@
 package io.github.raftns.rpc.tls;
 
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.handler.ssl.SslContext;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -33,9 +31,7 @@ final class TrialHandshake {
      * @return the certificate that the server presented
      * @throws SSLException if the handshake fails or does not finish
      */
-    static X509Certificate between(SslContext client, SslContext server) throws SSLException {
-        SSLEngine asking = client.newEngine(UnpooledByteBufAllocator.DEFAULT);
-        SSLEngine asked = server.newEngine(UnpooledByteBufAllocator.DEFAULT);
+    static X509Certificate between(SSLEngine asking, SSLEngine asked) throws SSLException {
         TrialHandshake there = new TrialHandshake(asking, asked);
         TrialHandshake back = new TrialHandshake(asked, asking);
         asking.beginHandshake();

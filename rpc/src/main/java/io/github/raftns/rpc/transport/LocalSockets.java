@@ -4,15 +4,17 @@ import io.netty.channel.Channel;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 
-/** Tells a process of this host from a service mesh's sidecar, which passes other hosts' connections on from 127.0.0.6. */
+/** Tells connections from this host from those of other hosts. A forwarder looks local, so this grants no rights. */
 public final class LocalSockets {
     private LocalSockets() {}
 
-    /** Returns whether the connection is to a loopback address, from the source that the kernel chooses for one. */
+    /**
+     * Returns whether the connection comes from 127.0.0.1 or from the address that it leads to. A service mesh's
+     * sidecar does not.
+     */
     public static boolean isLocal(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress source
                 && channel.localAddress() instanceof InetSocketAddress destination
-                && destination.getAddress().isLoopbackAddress()
                 && (source.getAddress().equals(NetUtil.LOCALHOST4)
                         || source.getAddress().equals(destination.getAddress()));
     }

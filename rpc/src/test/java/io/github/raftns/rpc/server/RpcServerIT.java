@@ -748,7 +748,7 @@ class RpcServerIT {
             assertThat(other.get(30, TimeUnit.SECONDS)).isNull();
             assertThat(first.connectionId()).isNotEqualTo(second.connectionId());
             assertThat(first.remoteAddress()).startsWith("127.0.0.1:");
-            assertThat(first.isLoopback()).isTrue();
+            assertThat(first.isLocal()).isTrue();
             one.hangUp();
             two.hangUp();
         }

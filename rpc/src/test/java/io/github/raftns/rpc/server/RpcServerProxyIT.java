@@ -96,7 +96,7 @@ class RpcServerProxyIT {
             assertThat(peer.read().headerText()).contains("\"opaque\":1,");
         }
         assertThat(handler.calls.get(0).peer().remoteAddress()).startsWith("203.0.113.7:5555 via ");
-        assertThat(handler.calls.get(0).peer().isLoopback())
+        assertThat(handler.calls.get(0).peer().isLocal())
                 .as("a relayed caller is not local")
                 .isFalse();
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.raftns.rpc.testing.PemFiles;
 import io.github.raftns.rpc.tls.ServerTls.Look;
 import io.github.raftns.testkit.CapturedLog;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ class ServerTlsTest {
     void aPairThatWorksIsTaken() throws Exception {
         ServerTls tls = ServerTls.load(settings());
 
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
+        assertThat(tls.newHandler()).isPresent();
         assertThat(tls.notAfter().orElseThrow()).isAfter(Instant.parse("2026-01-01T00:00:00Z"));
         assertThat(log.messages()).hasSize(1);
         assertThat(log.messages().get(0)).contains("CN=first", chain.toString());
@@ -59,7 +58,7 @@ class ServerTlsTest {
 
         ServerTls tls = ServerTls.load(TlsSettings.of(TlsMode.DISABLED, files()));
 
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isEmpty();
+        assertThat(tls.newHandler()).isEmpty();
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);
     }
 
@@ -69,7 +68,7 @@ class ServerTlsTest {
 
         assertThat(tls.notAfter()).isEmpty();
         assertThat(tls.prepared()).succeedsWithin(TIMEOUT);
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
+        assertThat(tls.newHandler()).isPresent();
         assertThat(tls.hasFiles()).isFalse();
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);
         assertThat(log.messages()).hasSize(1);
@@ -80,7 +79,7 @@ class ServerTlsTest {
         ServerTls tls = ServerTls.load(TlsSettings.selfSigned(TlsMode.ENFORCING));
 
         assertThat(tls.prepared()).isCompleted();
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
+        assertThat(tls.newHandler()).isPresent();
     }
 
     @Test
@@ -148,10 +147,7 @@ class ServerTlsTest {
     void protocolsAreThoseAskedFor() throws Exception {
         ServerTls tls = ServerTls.load(limited(List.of("TLSv1.2"), List.of()));
 
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)
-                        .orElseThrow()
-                        .engine()
-                        .getEnabledProtocols())
+        assertThat(tls.newHandler().orElseThrow().engine().getEnabledProtocols())
                 .containsExactly("TLSv1.2");
     }
 
@@ -194,7 +190,7 @@ class ServerTlsTest {
 
         assertThat(tls.lookAgain()).isEqualTo(Look.REFUSED);
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);
-        assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
+        assertThat(tls.newHandler()).isPresent();
         assertThat(warnings()).hasSize(1);
         assertThat(warnings().get(0)).contains("the.key " + key);
 

@@ -25,7 +25,7 @@ class VerifiedNamesTest {
     @BeforeEach
     void issueCertificates() throws Exception {
         TemporaryAuthority authority = newAuthority("first");
-        TemporaryAuthority.replace(directory.resolve("ca.pem"), authority.pem());
+        PrivateFiles.replace(directory.resolve("ca.pem"), authority.pem());
         authority.issue(List.of("127.0.0.1"), directory.resolve("node.pem"), directory.resolve("node.key"));
         authority.issue(List.of(CLIENT), directory.resolve("client.pem"), directory.resolve("client.key"));
     }
@@ -47,8 +47,7 @@ class VerifiedNamesTest {
         SslHandler connection = accept(tls);
         assertThat(tls.verifiedNames(connection)).containsOnly(CLIENT);
 
-        TemporaryAuthority.replace(
-                directory.resolve("ca.pem"), newAuthority("second").pem());
+        PrivateFiles.replace(directory.resolve("ca.pem"), newAuthority("second").pem());
 
         assertThat(tls.lookAgain()).isEqualTo(ServerTls.Look.RENEWED);
         assertThat(tls.verifiedNames(connection)).isEmpty();
@@ -74,7 +73,7 @@ class VerifiedNamesTest {
     private SslHandler accept(ServerTls tls) throws TlsFault {
         ClientTls clientTls = new ClientTls(TlsOptions.unverified()
                 .withCertificate(directory.resolve("client.pem"), directory.resolve("client.key")));
-        SslHandler accepted = tls.newHandler(UnpooledByteBufAllocator.DEFAULT).orElseThrow();
+        SslHandler accepted = tls.newHandler().orElseThrow();
         EmbeddedChannel server = new EmbeddedChannel(accepted);
         EmbeddedChannel client =
                 new EmbeddedChannel(clientTls.newHandler(UnpooledByteBufAllocator.DEFAULT, "127.0.0.1", 1));

@@ -104,6 +104,7 @@ public final class ConfigCommand implements Callable<Integer> {
         public Integer call() throws CliFailure {
             NsContext ns = parent.ns;
             try (Nodes nodes = ns.connect()) {
+                ns.signWithTokenIfPossible(nodes);
                 FirstAnswer.toChange(
                         ns,
                         nodes,

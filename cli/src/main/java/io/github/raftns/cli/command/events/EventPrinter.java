@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.events;
 
+import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
@@ -14,6 +15,7 @@ public final class EventPrinter {
 
     private final NsContext ns;
     private final Table table = new Table("SEQ", "TIME", "KIND", "BY", "WHAT");
+    private boolean noted;
 
     public EventPrinter(NsContext ns) {
         this.ns = ns;
@@ -33,5 +35,11 @@ public final class EventPrinter {
             }
             table.printTo(ns.out(), SCREEN_WIDTH);
         }
+        noteIfHidden(events);
+    }
+
+    /** Says once how to see the requesters, if one of them is hidden. */
+    void noteIfHidden(List<Event> events) {
+        noted = noted || AdminTokens.noteIfHidden(ns, events.stream().map(Event::getRequester));
     }
 }

@@ -77,6 +77,7 @@ public final class EventsCommand implements Callable<Integer> {
                 .setTopic(topic == null ? "" : topic.value())
                 .build();
         try (Nodes nodes = ns.connect()) {
+            ns.signWithTokenIfPossible(nodes);
             long sinceMillis = since == null ? 0 : Math.max(0, nodes.wallMillis() - since.toMillis());
             // Only past events are filtered by time, so that a leader whose clock is behind hides no new one.
             EventQuery past = filter.toBuilder().setSinceMillis(sinceMillis).build();
@@ -91,6 +92,7 @@ public final class EventsCommand implements Callable<Integer> {
             } else {
                 printer.print(page.getEventsList());
             }
+            printer.noteIfHidden(page.getEventsList());
             FirstAnswer.warnUnlessFromLeader(ns, clusterStatus, first, "newer events may be missing");
             if (limit > 0) {
                 noteWhatIsMissing(nodes, first.address(), page, sinceMillis);

@@ -59,6 +59,9 @@ public final class FailoverCommand {
         @Override
         public Integer call() throws CliFailure {
             try (Nodes nodes = parent.ns.connect()) {
+                if (!(this instanceof Status)) {
+                    parent.ns.signWithTokenIfPossible(nodes);
+                }
                 FailoverCaller caller = new FailoverCaller(parent.ns, nodes);
                 run(caller);
                 return caller.print();

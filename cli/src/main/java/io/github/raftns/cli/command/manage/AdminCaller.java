@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.manage;
 
+import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
@@ -8,6 +9,7 @@ import io.github.raftns.cli.command.SecurityOptions;
 import io.github.raftns.cli.command.Timeouts;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
@@ -67,26 +69,30 @@ final class AdminCaller implements AutoCloseable {
     private final NsContext ns;
     private final List<HostPort> remotingAddresses;
     private final List<HostPort> httpAddresses;
-    private final String token;
+    private final Optional<AdminToken> givenToken;
+    private final boolean hasToken;
     private final SecurityOptions.Loaded security;
     private final Duration wait;
     private final Nodes nodes;
     private final long deadlineNanos;
+    /** The addresses of the nodes that run 0.7.0, which need the token itself. */
+    private final Set<HostPort> withoutSignatures = new HashSet<>();
+
     private final Set<String> printed = new HashSet<>();
 
     /** Whether any node has accepted a request, or may have. Until then, a round without a reply ends the command. */
     private boolean reached;
 
-    AdminCaller(
-            NsContext ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait)
+    AdminCaller(NsContext ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, Duration wait)
             throws CliFailure {
         this.ns = ns;
         this.remotingAddresses = new ArrayList<>(remotingAddresses);
         this.httpAddresses = new ArrayList<>(httpAddresses);
-        this.token = token;
+        givenToken = ns.givenToken();
         this.wait = wait;
         security = ns.security();
         nodes = ns.connect();
+        hasToken = ns.signWithToken(nodes, httpAddresses);
         deadlineNanos = nodes.nanoTime() + wait.toNanos();
     }
 
@@ -145,9 +151,33 @@ final class AdminCaller implements AutoCloseable {
 
     /** Sends one request to one remoting port, without repeating it. */
     AdminReply callOnce(HostPort address, AdminRequest request) throws CallFailed {
-        AdminRequest withToken = withToken(request);
+        return sendTo(address, request, this::overRemoting);
+    }
+
+    /**
+     * Sends a request, which is signed. A node of 0.7.0 refuses that, and then gets the token that it may have made.
+     */
+    private AdminReply sendTo(HostPort address, AdminRequest request, Transport transport) throws CallFailed {
+        if (withoutSignatures.contains(address)) {
+            return transport.send(
+                    address,
+                    request.toBuilder()
+                            .setToken(givenToken.orElseThrow().secret())
+                            .build());
+        }
+        AdminReply reply = transport.send(address, request);
+        if (reply.getResult() == AdminResult.NOT_AUTHORIZED
+                && !reply.getChecksSignature()
+                && givenToken.filter(AdminToken::maySendItself).isPresent()) {
+            withoutSignatures.add(address);
+            return sendTo(address, request, transport);
+        }
+        return reply;
+    }
+
+    private AdminReply overRemoting(HostPort address, AdminRequest request) throws CallFailed {
         if (!request.hasBeginBackup()) {
-            return nodes.call(address, node -> node.administer(withToken, ns.timeout()));
+            return nodes.call(address, node -> node.administer(request, ns.timeout()));
         }
         // A backup may take all the remaining time, so a status request first checks that the node does not hang.
         try {
@@ -159,7 +189,7 @@ final class AdminCaller implements AutoCloseable {
             }
         }
         Duration within = Collections.max(List.of(ns.timeout(), Duration.ofNanos(deadlineNanos - nodes.nanoTime())));
-        return nodes.call(address, node -> node.administer(withToken, within));
+        return nodes.call(address, node -> node.administer(request, within));
     }
 
     /** Makes the next call try the other nodes before this one. */
@@ -186,7 +216,7 @@ final class AdminCaller implements AutoCloseable {
         }
     }
 
-    /** Returns the connections, for requests that need no token. */
+    /** Returns the connections, for other requests than cluster commands. */
     Nodes nodes() {
         return nodes;
     }
@@ -198,15 +228,11 @@ final class AdminCaller implements AutoCloseable {
 
     private Round round(AdminRequest request) {
         Round round = new Round();
-        round.tryEach(remotingAddresses, request, this::callOnce);
+        round.tryEach(remotingAddresses, request, this::overRemoting);
         if (!round.connected) {
-            round.tryEach(httpAddresses, withToken(request), nodes.http()::administer);
+            round.tryEach(httpAddresses, request, nodes.http()::administer);
         }
         return round;
-    }
-
-    private AdminRequest withToken(AdminRequest request) {
-        return request.toBuilder().setToken(token).build();
     }
 
     /** Returns whether a node may close its connections because it executes this command. */
@@ -225,6 +251,7 @@ final class AdminCaller implements AutoCloseable {
     private final class Round {
         private final List<NodeFailure> failures = new ArrayList<>();
         private int unauthorized;
+        private boolean checksSignature;
         private boolean connected;
         private boolean lost;
 
@@ -236,7 +263,7 @@ final class AdminCaller implements AutoCloseable {
         void tryEach(List<HostPort> addresses, AdminRequest request, Transport transport) {
             for (HostPort address : List.copyOf(addresses)) {
                 try {
-                    AdminReply answer = transport.send(address, request);
+                    AdminReply answer = sendTo(address, request, transport);
                     connected = true;
                     if (answer.getResult() != AdminResult.NOT_AUTHORIZED) {
                         reply = answer;
@@ -244,6 +271,7 @@ final class AdminCaller implements AutoCloseable {
                         return;
                     }
                     unauthorized++;
+                    checksSignature |= answer.getChecksSignature();
                     String problem = whyUnauthorized(answer);
                     failures.add(new NodeFailure(address.toString(), CallFailed.Kind.NOT_PERMITTED, problem));
                 } catch (CallFailed failed) {
@@ -260,14 +288,18 @@ final class AdminCaller implements AutoCloseable {
                 return NodeFailure.describe(failures);
             }
             return NodeFailure.reasons(failures)
-                    + "; give an admin's --credentials, or with --token-file the admin-token from "
-                    + (token.isEmpty() ? "a node's data directory" : "the data directory of one of these nodes");
+                    + (hasToken || !checksSignature
+                            ? "; give --token-file with the admin-token of one of these nodes, or an admin's --credentials"
+                            : "; " + AdminTokens.HOW_TO_GET + ", or an admin's --credentials");
         }
 
-        /** Returns what is wrong with the caller's key. The refusal's first part only repeats this command's advice. */
+        /**
+         * Returns what is wrong with the caller's key or token. The refusal's first part only repeats this command's
+         * advice.
+         */
         private String whyUnauthorized(AdminReply refusal) {
             String[] parts = refusal.getMessage().split("; ", 2);
-            return security.identifies() && parts.length == 2 ? parts[1] : "not authorized";
+            return (security.identifies() || hasToken) && parts.length == 2 ? parts[1] : "not authorized";
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.routes;
 
+import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
@@ -55,6 +56,7 @@ public final class ExplainCommand implements Callable<Integer> {
         TopicExplanation explanation;
         long now;
         try (Nodes nodes = ns.connect()) {
+            ns.signWithTokenIfPossible(nodes);
             ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
             answer = FirstAnswer.of(ns, nodes, clusterStatus.leaderFirst(), node -> node.explain(request));
             explanation = AvoidedBrokers.addTo(answer.value(), clientLists(nodes, clusterStatus));
@@ -65,6 +67,7 @@ public final class ExplainCommand implements Callable<Integer> {
         } else {
             print(explanation, now);
         }
+        AdminTokens.noteIfHidden(ns, explanation.getFindingsList().stream().map(Finding::getRequester));
         if (!explanation.getFromLeader()) {
             ns.note("the answer is from " + answer.address()
                     + ", which does not lead; refused registrations are known only to a leader");

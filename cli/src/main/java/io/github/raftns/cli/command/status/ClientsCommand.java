@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.status;
 
+import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
@@ -52,6 +53,7 @@ public final class ClientsCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         ClientReport report;
         try (Nodes nodes = ns.connect()) {
+            ns.signWithTokenIfPossible(nodes);
             ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
             clusterStatus.requireAnswer();
             Optional<String> mixed = clusterStatus.mixedClusters();
@@ -66,6 +68,8 @@ public final class ClientsCommand implements Callable<Integer> {
         } else {
             print(report.getClients());
         }
+        AdminTokens.noteIfHidden(
+                ns, report.getClients().getGroupsList().stream().map(ClientGroup::getHost));
         for (MissingNode node : report.getMissingList()) {
             ns.note("the clients of node " + node.getNodeId() + " (" + node.getAddress() + ") are missing: "
                     + node.getProblem());

@@ -35,7 +35,8 @@ import tools.jackson.core.JsonGenerator;
         description = {
             "Shows each node's role, term, applied index, state digest and version.",
             "Exits with 1 when a node cannot be reached or refuses the caller, there is no leader, the nodes belong to"
-                    + " different histories, a node reports a problem, or a failover group is held or has no master."
+                    + " different histories, a node reports a problem, an upgrade has left the Raft port open,"
+                    + " or a failover group is held or has no master."
                     + " A warning does not change the exit code."
         },
         footer = {"  ns status", "  ns status -n ns-1:9876 --json", "  ns status --nodes-only --wait 120s"})
@@ -50,7 +51,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--nodes-only",
-            description = "Failover groups do not change the exit code. Use it to pace a rolling restart.")
+            description =
+                    "Failover groups and an unfinalized upgrade do not change the exit code. Use it to pace a rolling restart.")
     private boolean nodesOnly;
 
     @Option(
@@ -118,7 +120,11 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Prints the status, and returns whether nothing is wrong. */
-    private boolean report(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
+    private boolean report(Nodes nodes, ClusterStatus first) throws CliFailure {
+        // The token is looked for only now, because a local node that hangs would delay every status.
+        ClusterStatus clusterStatus = first.hidesWarnings() && ns.signWithTokenIfPossible(nodes)
+                ? ClusterStatus.takeWithGroups(nodes, ns.addresses())
+                : first;
         Losses losses = LossReport.read(ns, nodes, clusterStatus);
         ControllerPorts ports = new ControllerPorts(clusterStatus);
         if (ns.json()) {
@@ -127,6 +133,7 @@ public final class StatusCommand implements Callable<Integer> {
             print(clusterStatus, ports.isOnAnywhere());
         }
         clusterStatus.findings().forEach(ns::note);
+        clusterStatus.openRaftPorts().ifPresent(problem -> ns.note(nodesOnly ? "warning: " + problem : problem));
         NodeStatus leader =
                 clusterStatus.leader().map(ClusterStatus.Present::status).orElse(NodeStatus.getDefaultInstance());
         leader.getGroupProblemsList().forEach(problem -> ns.note(nodesOnly ? "warning: " + problem : problem));
@@ -142,7 +149,10 @@ public final class StatusCommand implements Callable<Integer> {
         LossReport.warnOfBrokers(ns, losses);
         LossReport.warnOfTopics(ns, losses);
         clusterStatus.nonMemberNotes().forEach(ns::note);
-        return clusterStatus.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
+        return clusterStatus.findings().isEmpty()
+                && (nodesOnly
+                        || (leader.getGroupProblemsCount() == 0
+                                && clusterStatus.openRaftPorts().isEmpty()));
     }
 
     private void print(ClusterStatus clusterStatus, boolean failover) {
@@ -151,8 +161,7 @@ public final class StatusCommand implements Callable<Integer> {
                 "TOPICS", "VERSION"));
         boolean secured = clusterStatus.present().stream()
                 .map(ClusterStatus.Present::status)
-                .anyMatch(status -> !status.getAccessMode().isEmpty()
-                        || !status.getRaftTlsMode().isEmpty());
+                .anyMatch(status -> !status.getAccessMode().isEmpty() || ClusterStatus.acceptsPlainPeers(status));
         if (secured) {
             headers.addAll(List.of("ACCESS", "POLICY", "RAFT-TLS"));
         }

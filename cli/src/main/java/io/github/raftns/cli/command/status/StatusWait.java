@@ -70,6 +70,10 @@ public final class StatusWait {
                 problems.addAll(nodesBehind(clusterStatus, leader));
                 problems.addAll(nodesOnly ? List.of() : leader.getGroupProblemsList());
             });
+            problems.addAll(
+                    nodesOnly
+                            ? List.of()
+                            : clusterStatus.openRaftPorts().stream().toList());
             Optional<String> unmet = problems.stream().findFirst().map(why -> unmet("the cluster is not healthy", why));
             if (unmet.isEmpty() || !nextPoll()) {
                 return new Result(clusterStatus, unmet);

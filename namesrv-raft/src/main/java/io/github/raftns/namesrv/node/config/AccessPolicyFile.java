@@ -115,7 +115,7 @@ public final class AccessPolicyFile {
         for (Map.Entry<String, PolicyLines> certificate : certificateLines.entrySet()) {
             certificates.put(certificate.getKey(), certificate(certificate.getKey(), certificate.getValue()));
         }
-        return new AccessPolicy(mode, anonymous, keys, certificates, forMembers(anonymous, keys), forBrokers(keys));
+        return new AccessPolicy(mode, anonymous, keys, certificates, forMembers(keys), forBrokers(keys));
     }
 
     private static Identity key(String name, PolicyLines lines) throws ConfigFault {
@@ -186,15 +186,9 @@ public final class AccessPolicyFile {
         });
     }
 
-    private Optional<Credentials> forMembers(Role anonymous, Map<String, Identity> keys) throws ConfigFault {
+    private Optional<Credentials> forMembers(Map<String, Identity> keys) throws ConfigFault {
         Optional<String> name = keyName(MEMBERS_KEY);
         if (name.isEmpty()) {
-            if (anonymous == Role.NONE) {
-                throw general.fault(
-                        ANONYMOUS,
-                        "is none, so the nodes cannot ask each other for their status; add a key with the role operator, and name it in "
-                                + MEMBERS_KEY);
-            }
             return Optional.empty();
         }
         Identity key = keys.get(name.get());

@@ -105,7 +105,7 @@ public final class ConfigReader {
         LifecycleConfig lifecycle = lifecycle(self);
         SocketConfig sockets = sockets();
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
-        SecurityConfig security = SecurityConfig.read(values, tls);
+        SecurityConfig security = SecurityConfig.read(values, tls, file);
         FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
         OuterPortConfig outer = OuterPortConfig.read(
                 values, bindAddress, List.of(listenPort, self.raft().port(), httpPort, failover.port()));

@@ -135,8 +135,9 @@ final class Settings {
             Setting.of("raft.logFilesMax", "10", "a number of files, 2 to 20", text -> Values.between(2, 20, text)));
 
     static final Setting<Path> ACCESS_POLICY = add(Setting.path("raft.accessPolicy", "", "a policy file"));
+    static final Setting<Path> CLUSTER_KEY = add(Setting.path("raft.clusterKey", "", "a file from \"ns keygen\""));
     static final Setting<Boolean> TRUST_LOOPBACK =
-            add(Setting.of("raft.trustLoopback", "true", Values.FLAG, Values::flag));
+            add(Setting.of("raft.trustLoopback", "false", Values.FLAG, Values::flag));
     static final Setting<TlsMode> RAFT_TLS_MODE = tlsMode("raft.tls.mode");
     static final Setting<Path> RAFT_TLS_CERTIFICATE = add(Setting.path("raft.tls.certPath", "", "a file in PEM"));
     static final Setting<Path> RAFT_TLS_KEY = add(Setting.path("raft.tls.keyPath", "", "a file in PEM"));
@@ -144,6 +145,9 @@ final class Settings {
     static final Setting<String> RAFT_TLS_SHARED_NAME =
             add(Setting.of("raft.tls.sharedName", "", "a host name", Values::address));
     static final Setting<TlsMode> HTTP_TLS = tlsMode("raft.httpTls");
+    static final Setting<List<String>> HTTP_HOSTS =
+            add(Setting.of("raft.httpHosts", "", "host names without ports, separated by commas", Values::hostNames)
+                    .with(Setting.Syntax.COMMA_LIST));
     static final Setting<Boolean> BROKER_TLS = add(Setting.of("raft.brokerTls", "false", Values.FLAG, Values::flag));
     static final Setting<Integer> HOST_SHARE_PERCENT = add(Setting.of(
             "raft.hostSharePercent",
@@ -203,7 +207,7 @@ final class Settings {
 
     private static Setting<TlsMode> tlsMode(String key) {
         return add(Setting.of(
-                key, "disabled", "disabled, permissive or enforcing", text -> Values.constant(TlsMode.class, text)));
+                key, "permissive", "disabled, permissive or enforcing", text -> Values.constant(TlsMode.class, text)));
     }
 
     private static Setting<String> noEffect(String key, String defaultText, String why) {

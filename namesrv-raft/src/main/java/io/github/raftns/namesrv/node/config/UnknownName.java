@@ -19,7 +19,6 @@ record UnknownName(String message, Optional<String> meant) {
     private static final Set<String> CRITICAL_KEYS = Stream.concat(
                     Stream.of(
                             Settings.ACCESS_POLICY,
-                            Settings.TRUST_LOOPBACK,
                             Settings.RAFT_TLS_MODE,
                             Settings.RAFT_TLS_CERTIFICATE,
                             Settings.RAFT_TLS_KEY,

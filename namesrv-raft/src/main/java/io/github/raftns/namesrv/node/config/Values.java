@@ -213,6 +213,14 @@ final class Values {
         return items;
     }
 
+    static List<String> hostNames(String text) {
+        List<String> names = list(text);
+        if (!names.stream().allMatch(name -> name.matches("[\\w.-]+"))) {
+            throw new IllegalArgumentException(text);
+        }
+        return names;
+    }
+
     static List<Member> members(String text) {
         List<Member> members = new ArrayList<>();
         Set<NodeId> ids = new HashSet<>();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,10 +33,17 @@ final class FoundingRules {
     private final BackupSource backups;
     private final Supplier<UUID> ids;
     private final MonotonicClock clock;
+    private final BooleanSupplier isRefusedByPeer;
     private OptionalLong listeningSinceNanos = OptionalLong.empty();
     private Optional<BackupSummary> backup = Optional.empty();
 
-    FoundingRules(LifecycleSettings settings, BackupSource backups, Supplier<UUID> ids, MonotonicClock clock) {
+    FoundingRules(
+            LifecycleSettings settings,
+            BackupSource backups,
+            Supplier<UUID> ids,
+            MonotonicClock clock,
+            BooleanSupplier isRefusedByPeer) {
+        this.isRefusedByPeer = isRefusedByPeer;
         this.settings = settings;
         this.backups = backups;
         this.ids = ids;
@@ -73,6 +81,10 @@ final class FoundingRules {
                 restores
                         ? "a restore needs every node in raft.peers"
                         : "a first start needs " + (byMajority ? "a majority of" : "every node in") + " raft.peers");
+        if (step instanceof Step.Found && isRefusedByPeer.getAsBoolean()) {
+            return new Step.Wait(
+                    "no cluster is founded beside a node that fails the TLS handshake, since that may hold the data of one");
+        }
         return step instanceof Step.Found && isStillListening()
                 ? new Step.Wait("listening for an existing cluster before founding a new one")
                 : step;
@@ -198,7 +210,7 @@ final class FoundingRules {
         if (self.is(DiskState.Condition.FORMAT_ONE)) {
             history = self.disk().history().orElseThrow().successor(historyId);
             source = Founding.Source.OWN_DIRECTORY;
-            level = Membership.LOWEST_FEATURE_LEVEL;
+            level = self.foundingLevel();
         } else if (backup.isPresent()) {
             history = History.restored(historyId, backup.get().historyId());
             source = Founding.Source.BACKUP;
@@ -211,11 +223,11 @@ final class FoundingRules {
                 members.stream()
                         .map(member -> ClusterMember.expected(member, MemberRole.VOTER))
                         .toList(),
-                level,
+                Math.max(level, self.foundingLevel()),
                 members.size() == 1);
     }
 
-    /** Returns the highest level that all support. A silent member may run the former release. */
+    /** Returns the highest level that all support. A silent member may run an older release. */
     private static int levelOfFirstStart(MemberReports reports, List<Member> members) {
         return members.stream()
                 .mapToInt(member ->

@@ -87,6 +87,10 @@ final class MemberCommands {
         if (conflict.isPresent()) {
             return refused(conflict.get());
         }
+        if (membership.members().size() == 1
+                && membership.featureLevel() < reports.self().foundingLevel()) {
+            return refused("a second member would open the Raft port to everybody; run \"ns upgrade finalize\" first");
+        }
         // The reply is PENDING, so the caller repeats the command, and that reply lists the new member.
         return change(membership.with(ClusterMember.expected(added, role)), "adding node " + added.id());
     }

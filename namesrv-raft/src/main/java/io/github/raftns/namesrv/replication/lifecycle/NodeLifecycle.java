@@ -76,6 +76,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<NodeReport> report = Optional.empty();
     private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
+    private volatile boolean heardOfFinalizing;
     private volatile boolean closed;
     private Optional<LostFiles> lostFiles = Optional.empty(); // present while a runtime without its files runs
     private boolean inspected;
@@ -90,7 +91,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 new RoundScheduler(ports.timers(), INTERVAL, SHORT_INTERVAL, woken -> guarded(() -> beginRound(woken)));
         this.idle = new IdleRounds(ports.clock());
         this.collector = new ReportCollector(settings, ports.calls());
-        this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
+        this.founding = new FoundingRules(
+                settings, ports.backups(), ports.ids(), ports.clock(), ports.calls()::isRefusedByPeer);
         this.rules = new LifecycleRules(founding);
         this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
         this.links = new PeerLinks(settings.electionTimeout(), ports.clock());
@@ -133,6 +135,19 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 .stream()
                 .map(ClusterMember::addresses)
                 .toList();
+    }
+
+    /**
+     * Returns the state of the upgrade. It stays finalized once any node has reported that, because a node that heals
+     * goes through the older state of a snapshot.
+     */
+    public UpgradeState upgradeState() {
+        Optional<Membership> own = report.map(NodeReport::membership);
+        if (heardOfFinalizing || own.filter(Membership::requiresTls).isPresent()) {
+            return UpgradeState.FINALIZED;
+        }
+        return own.map(known -> known.members().size() > 1 ? UpgradeState.UNFINALIZED : UpgradeState.WITHOUT_PEERS)
+                .orElse(UpgradeState.UNKNOWN);
     }
 
     /** Asks for the next round soon, because the leader or the membership has changed. */
@@ -239,6 +254,9 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             keepState(lost.why());
         }
         MemberReports reports = collector.conclude(publishReport(), replies);
+        if (reports.all().map(NodeReport::membership).anyMatch(Membership::requiresTls)) {
+            heardOfFinalizing = true;
+        }
         ports.storage().rememberHeldByPeers(RollbackRules.heldByPeers(reports));
         Optional<String> diverged = running.flatMap(now -> now.digests()
                 .compare(

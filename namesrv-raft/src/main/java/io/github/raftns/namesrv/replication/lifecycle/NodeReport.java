@@ -75,6 +75,13 @@ public record NodeReport(
                 heldByPeers);
     }
 
+    /**
+     * Returns the lowest feature level of a history that this node founds. Its Raft ports are closed from the start.
+     */
+    int foundingLevel() {
+        return Math.min(supportedLevel, Membership.TLS_FEATURE_LEVEL);
+    }
+
     NodeId id() {
         return node.id();
     }

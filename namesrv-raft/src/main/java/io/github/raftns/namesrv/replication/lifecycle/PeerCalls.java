@@ -16,4 +16,9 @@ public interface PeerCalls {
     CompletionStage<Optional<HelloReply>> hello(HostPort address, Hello hello);
 
     CompletionStage<Optional<AdminReply>> administer(HostPort address, AdminRequest request);
+
+    /** Returns whether a node that gave no answer is running, but has failed the TLS handshake. */
+    default boolean isRefusedByPeer() {
+        return false;
+    }
 }

@@ -103,6 +103,16 @@ final class RecoveryPlanner {
                         .thenComparing(report -> report.is(DiskState.Condition.DAMAGED))
                         .thenComparing(NodeReport::id))
                 .orElseThrow();
+        List<NodeId> tooOld = reports.all()
+                .filter(report -> report.supportedLevel() < source.foundingLevel())
+                .map(NodeReport::id)
+                .toList();
+        if (!tooOld.isEmpty()) { // they would not learn of the new history, and could continue the former one
+            return answer(
+                    AdminResult.REFUSED,
+                    "the nodes " + tooOld + " run a release that cannot join a cluster which node " + source.id()
+                            + " recovers; upgrade them first");
+        }
         RecoveryPlan plan = describe(history, source);
         if (request.getConfirm().isEmpty()) {
             return answer(AdminResult.DONE, "nothing has been changed", plan);
@@ -191,7 +201,7 @@ final class RecoveryPlanner {
                 Founding.Source.OWN_DIRECTORY,
                 Stream.concat(Stream.of(ClusterMember.expected(self.node(), MemberRole.VOTER)), others)
                         .toList(),
-                membership.featureLevel(),
+                Math.max(membership.featureLevel(), self.foundingLevel()),
                 true);
     }
 

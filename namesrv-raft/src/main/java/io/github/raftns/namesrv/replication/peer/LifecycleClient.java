@@ -9,12 +9,14 @@ import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,12 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleClient.class);
     private static final Duration HELLO_TIMEOUT_LEAST = Duration.ofSeconds(1);
 
+    /** The first attempt learns that a peer speaks no TLS, and the second may come before that has been noted. */
+    private static final int ATTEMPTS_DURING_UPGRADE = 3;
+
     private final PeerSender sender;
+    private final PeerTls tls;
+    private final MonotonicClock clock;
     private final Duration helloTimeout;
     private final Duration commandTimeout;
 
@@ -35,8 +42,10 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
         T decode(byte[] content) throws InvalidProtocolBufferException;
     }
 
-    LifecycleClient(PeerSender sender, ReplicationTiming timing) {
+    LifecycleClient(PeerSender sender, ReplicationTiming timing, PeerTls tls, MonotonicClock clock) {
         this.sender = sender;
+        this.tls = tls;
+        this.clock = clock;
         this.helloTimeout = helloTimeout(timing);
         // A command waits for the round in progress and for one of its own, and then for its log entry.
         this.commandTimeout = helloTimeout.multipliedBy(2).plus(timing.proposalTimeout());
@@ -48,13 +57,27 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
 
     @Override
     public CompletionStage<Optional<HelloReply>> hello(HostPort address, Hello hello) {
-        return call(
+        PeerMessages.LifecycleCall call = PeerMessages.LifecycleCall.newBuilder()
+                .setHello(HelloCodec.toWire(hello))
+                .build();
+        return hello(
                 address,
-                PeerMessages.LifecycleCall.newBuilder()
-                        .setHello(HelloCodec.toWire(hello))
-                        .build(),
-                helloTimeout,
-                content -> HelloCodec.replyOf(PeerMessages.Hello.parseFrom(content)));
+                call,
+                clock.nanoTime() + helloTimeout.toNanos(),
+                tls.acceptsPlain() ? ATTEMPTS_DURING_UPGRADE : 1);
+    }
+
+    /** A node's first round decides whether it may serve and vote, so it must also hear the peers that speak no TLS. */
+    private CompletionStage<Optional<HelloReply>> hello(
+            HostPort address, PeerMessages.LifecycleCall call, long deadlineNanos, int attempts) {
+        return call(
+                        address,
+                        call,
+                        Duration.ofNanos(deadlineNanos - clock.nanoTime()),
+                        content -> HelloCodec.replyOf(PeerMessages.Hello.parseFrom(content)))
+                .thenCompose(reply -> reply.isEmpty() && attempts > 1 && deadlineNanos - clock.nanoTime() > 0
+                        ? hello(address, call, deadlineNanos, attempts - 1)
+                        : CompletableFuture.completedStage(reply));
     }
 
     @Override
@@ -66,6 +89,11 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
                         .build(),
                 commandTimeout,
                 AdminReply::parseFrom);
+    }
+
+    @Override
+    public boolean isRefusedByPeer() {
+        return !tls.failedDials.isEmpty();
     }
 
     private <T> CompletionStage<Optional<T>> call(

@@ -2,9 +2,8 @@ package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
-import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.ClusterKey;
 import io.github.raftns.rpc.tls.TlsFailures;
-import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.transport.HostShares;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -15,10 +14,10 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +29,10 @@ import org.slf4j.LoggerFactory;
 final class PeerConnection extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-    private final ServerTls tls;
-    private final PeerTls.Refusals refusals;
-    private final Set<PeerConnection> open;
-    private final Set<InetSocketAddress> dialPlain;
+    private static final String WRONG_KEY =
+            "it has another cluster key; all nodes need the same " + ClusterKey.FILE_NAME;
+
+    private final PeerTls tls;
 
     // These fields are written before the connection is added to the set of open ones.
     private Channel channel;
@@ -46,25 +45,30 @@ final class PeerConnection extends ChannelDuplexHandler {
     /** Whether the connection ends for a reason that says nothing about the peer's TLS. */
     private boolean givenUp;
 
-    PeerConnection(
-            ServerTls tls, PeerTls.Refusals refusals, Set<PeerConnection> open, Set<InetSocketAddress> dialPlain) {
+    private Optional<String> certificateProblem = Optional.empty();
+
+    PeerConnection(PeerTls tls) {
         this.tls = tls;
-        this.refusals = refusals;
-        this.open = open;
-        this.dialPlain = dialPlain;
     }
 
     @Override
     public void connect(
             ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
         dialled = (InetSocketAddress) remote;
-        if (!dialPlain.contains(dialled)) {
-            encryption = tls.newClientHandler(context.alloc()).orElseThrow();
+        boolean acceptsPlain = tls.acceptsPlain();
+        if (!acceptsPlain || !tls.dialPlain.contains(dialled)) {
+            encryption = tls.certificates.newClientHandler().orElse(null);
+        }
+        if (encryption != null) {
             context.pipeline().addFirst(encryption);
+        } else if (!acceptsPlain) {
+            promise.setFailure(new ConnectException("this node has no cluster key"));
+            return;
         }
         context.connect(remote, local, promise).addListener(done -> {
             if (!done.isSuccess()) {
-                dialPlain.remove(dialled);
+                tls.dialPlain.remove(dialled);
+                tls.failedDials.remove(dialled);
             }
         });
     }
@@ -79,7 +83,7 @@ final class PeerConnection extends ChannelDuplexHandler {
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
         host = HostShares.hostOf(channel);
-        open.add(this);
+        tls.open.add(this);
         context.fireChannelActive();
     }
 
@@ -88,7 +92,14 @@ final class PeerConnection extends ChannelDuplexHandler {
         if (!hasRead) {
             encryption = context.pipeline().get(SslHandler.class);
             hasRead = true;
+            if (encryption == null && tls.plainPeers() == PeerTls.PlainPeers.UNDECIDED) {
+                refused = true;
+                channel.close();
+            }
             whyUntrusted().ifPresent(this::refuse); // a handshake that resumes a session verifies no certificate
+            if (dialled != null && encryption != null && !refused) {
+                tls.failedDials.remove(dialled);
+            }
         }
         if (refused) {
             ReferenceCountUtil.release(message);
@@ -101,7 +112,7 @@ final class PeerConnection extends ChannelDuplexHandler {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
             givenUp |= handshake.cause() instanceof SslHandshakeTimeoutException;
-            TlsFailures.reason(handshake.cause()).ifPresent(this::refuse);
+            endAfter(handshake.cause());
         } else if (event instanceof SslHandshakeCompletionEvent && dialled == null) {
             redialWithTls();
         }
@@ -110,17 +121,16 @@ final class PeerConnection extends ChannelDuplexHandler {
 
     /** Closes the plain connections that this node dialled to the peer's host, which has just shown that it has TLS. */
     private void redialWithTls() {
-        dialPlain.removeIf(address -> address.getAddress().getHostAddress().equals(host));
-        open.stream()
+        tls.dialPlain.removeIf(address -> address.getAddress().getHostAddress().equals(host));
+        tls.open.stream()
                 .filter(other -> other.dialled != null && other.isPlain() && other.host.equals(host))
                 .forEach(other -> other.channel.close());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        Optional<String> reason = TlsFailures.reason(cause);
-        if (reason.isPresent()) {
-            refuse(reason.get());
+        if (TlsFailures.reason(cause).isPresent()) {
+            endAfter(cause);
         } else if (encryption != null && !hasRead && cause instanceof IOException) {
             context.close(); // a peer without TLS resets the connection
         } else {
@@ -128,13 +138,31 @@ final class PeerConnection extends ChannelDuplexHandler {
         }
     }
 
+    /** Ends a connection whose TLS has failed. A timeout or a broken stream is no refusal. */
+    private void endAfter(Throwable failure) {
+        Optional<String> reason = TlsFailures.reason(failure);
+        if (TlsFailures.isAboutCertificate(failure)) {
+            certificateProblem = tls.certificates.isOfClusterKey() ? Optional.of(WRONG_KEY) : reason;
+            certificateProblem.ifPresent(this::refuse);
+        } else if (reason.isPresent() && dialled == null && !hasRead && !givenUp) {
+            refuse(tls.certificates.hasCertificate() ? reason.get() : "this node has no cluster key");
+        } else if (reason.isPresent()) {
+            LOG.debug("TLS has failed on the connection {}", this, failure);
+            refused = true;
+            channel.close();
+        }
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        open.remove(this);
+        tls.open.remove(this);
         if (dialled != null && encryption == null) {
-            dialPlain.remove(dialled);
-        } else if (dialled != null && !hasRead && !givenUp && tls.mode() == TlsMode.PERMISSIVE) {
-            dialPlain.add(dialled);
+            tls.dialPlain.remove(dialled);
+        } else if (dialled != null && !hasRead && !givenUp) {
+            tls.failedDials.add(dialled, certificateProblem.map(Printable::of));
+            if (tls.acceptsPlain()) {
+                tls.dialPlain.add(dialled);
+            }
         }
         context.fireChannelInactive();
     }
@@ -145,7 +173,7 @@ final class PeerConnection extends ChannelDuplexHandler {
     }
 
     /**
-     * Ends a connection whose certificate is no longer trusted. That is no refusal, since the peer may have a new
+     * Ends a connection that would not be accepted now. That is no refusal, since the peer may have a new
      * certificate for its next connection. Any thread.
      */
     void closeIfUntrusted() {
@@ -157,17 +185,25 @@ final class PeerConnection extends ChannelDuplexHandler {
         });
     }
 
+    /** Any thread. */
+    void close() {
+        channel.close();
+    }
+
     private Optional<String> whyUntrusted() {
+        if (isPlain() && !tls.acceptsPlain()) {
+            return Optional.of("it begins with no TLS handshake, and this server requires TLS");
+        }
         SslHandler handler = encryption;
         return handler != null && (hasRead || handler.handshakeFuture().isSuccess())
-                ? tls.whyNoLongerTrusted(handler)
+                ? tls.certificates.whyNoLongerTrusted(handler)
                 : Optional.empty();
     }
 
     private void refuse(String reason) {
         if (!refused) {
             refused = true;
-            refusals.refused(host, dialled != null, Printable.of(reason));
+            tls.refusals.refused(host, dialled != null, Printable.of(reason));
         }
         channel.close();
     }

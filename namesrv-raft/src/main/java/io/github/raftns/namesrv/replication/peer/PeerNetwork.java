@@ -50,8 +50,8 @@ public final class PeerNetwork implements AutoCloseable {
         this.resolver = new AddressResolver(clock);
         this.clock = clock;
         this.smallMessages = newClient();
-        this.calls =
-                new LifecycleClient(new PeerSender(smallMessages, LifecycleClient.helloTimeout(timing), clock), timing);
+        this.calls = new LifecycleClient(
+                new PeerSender(smallMessages, LifecycleClient.helloTimeout(timing), clock), timing, tls, clock);
     }
 
     /** @throws IllegalStateException when the address cannot be bound */

@@ -1,10 +1,13 @@
 package io.github.raftns.namesrv.request.access;
 
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.DeleteKvRequest;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
@@ -15,6 +18,7 @@ import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.time.WallClock;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,7 +30,11 @@ import java.util.function.Supplier;
 
 /**
  * Applies the present policy to requests according to its mode, and reports what is or would be refused. It also signs
- * the node's own requests with the keys that the policy names. Thread-safe.
+ * the node's own requests.
+ *
+ * <p>Unless a policy is enforced, an anonymous caller gets what a stock NameServer gives. To see other callers or to
+ * control failover, it needs the admin token or an operator's identity. An enforced policy decides alone, and the token
+ * then counts only for cluster commands. Thread-safe.
  */
 public final class AccessControl {
     private static final int OWN_SECRET_BYTES = 32;
@@ -44,7 +52,7 @@ public final class AccessControl {
         byte[] secret = new byte[OWN_SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         own = new Credentials("node " + node, HexFormat.of().formatHex(secret));
-        rules = new PolicyRules(policy, own);
+        rules = new PolicyRules(policy, NodeSecrets.NONE, own);
     }
 
     /** Returns an access control without a policy. */
@@ -61,7 +69,7 @@ public final class AccessControl {
         if (policy.mode() == AccessMode.OFF) {
             return off();
         }
-        Credentials signing = policy.forMembers().orElse(own);
+        Credentials signing = rules.forMembers();
         Identity self = new Identity(own.accessKey(), Role.ADMIN, BrokerScope.ALL, false, List.of(signing.secret()));
         AccessPolicy onlySelf = new AccessPolicy(
                 AccessMode.ENFORCE,
@@ -78,21 +86,44 @@ public final class AccessControl {
     }
 
     /** Replaces the policy, starting with the next request of every connection. */
-    public void use(AccessPolicy policy) {
-        rules = new PolicyRules(policy, own);
+    public synchronized void use(AccessPolicy policy) {
+        rules = new PolicyRules(policy, rules.secrets(), own);
+    }
+
+    /** Replaces the secrets in the same way. */
+    public synchronized void use(NodeSecrets secrets) {
+        rules = new PolicyRules(rules.policy(), secrets, own);
+    }
+
+    public String tokenFile() {
+        return rules.secrets().tokenFile();
+    }
+
+    /** Returns whether the text is an admin token of this node. */
+    public boolean isToken(String text) {
+        return rules.secrets().tokens().stream().anyMatch(token -> token.matches(text));
+    }
+
+    /** Returns the claim that the value of {@link AdminToken#FIELD} or {@link AdminToken#HEADER} makes. */
+    public Proof.Key tokenClaim(String value, int code, ByteBuffer body) {
+        SignedRequest signed = AdminToken.signedRequest(value, code, body);
+        return new Proof.Key("", signed::isSignedWith, signed.isCurrent(clock.millis()));
     }
 
     /**
      * Decides on a request to the remoting port; call it before the handler returns. The decision on a cluster command
-     * only tells whether it {@linkplain AccessDecision#isProven is proven}, since the token or loopback may yet allow it.
+     * only tells whether it {@linkplain AccessDecision#isProven is proven}, since its body may yet hold the token.
      */
     public AccessDecision decide(Call call, BrokerScope.Registered registered) {
         PolicyRules present = rules;
         int code = call.header().code();
-        if (code == RequestCode.ADMINISTER_CLUSTER) {
-            return decideClusterCommand(proofOf(call));
+        if (code == RequestCode.FIND_TOKEN) {
+            return AccessDecision.UNCHECKED;
         }
-        return present.policy().mode() == AccessMode.OFF
+        if (code == RequestCode.ADMINISTER_CLUSTER) {
+            return decideClusterCommand(proofOf(call, tokenOf(call.asSent())));
+        }
+        AccessDecision byPolicy = present.policy().mode() == AccessMode.OFF
                 ? AccessDecision.UNCHECKED
                 : decide(
                         present,
@@ -102,6 +133,30 @@ public final class AccessControl {
                         () -> call.request() instanceof UnsupportedRequest
                                 ? "an unknown request"
                                 : RequestText.of(code));
+        return BeyondStock.isAskedBy(code) ? decideBeyondStock(present, call, byPolicy) : byPolicy;
+    }
+
+    /** Decides on a request that asks for more than a stock NameServer gives. */
+    private AccessDecision decideBeyondStock(PolicyRules present, Call call, AccessDecision byPolicy) {
+        IncomingRequest sent = call.asSent();
+        Proof proof = proofOf(call, tokenOf(sent));
+        AccessDecision decision = present.identify(proof, byPolicy);
+        Optional<String> action = BeyondStock.failoverControlIn(call.request());
+        if (action.isPresent() && decision.refusal().isEmpty() && !decision.showsCallers()) {
+            String reason = proof.token()
+                    .flatMap(present::whyNotToken)
+                    .orElse("to " + action.get()
+                            + ", run ns as root on a node's host, or give it --token-file or an operator's key;"
+                            + " mqadmin can do that at the controller's port");
+            recordRefusal(call, decision, reason);
+            return decision.refusedFor(reason);
+        }
+        return sent.extFields().containsKey(ExtensionFields.HIDE_CALLERS) ? decision.hidingCallers() : decision;
+    }
+
+    private Optional<Proof.Key> tokenOf(IncomingRequest sent) {
+        return Optional.ofNullable(sent.extFields().get(AdminToken.FIELD))
+                .map(value -> tokenClaim(value, sent.code(), sent.body().buffer()));
     }
 
     /** Decides on a request to the controller port. The cluster and the broker are empty if it names none. */
@@ -124,7 +179,7 @@ public final class AccessControl {
             Privilege needed,
             Function<BrokerScope, Optional<String>> excess,
             Supplier<String> requestName) {
-        AccessDecision decision = present.decide(proofOf(call), needed, excess);
+        AccessDecision decision = present.decide(proofOf(call, Optional.empty()), needed, excess);
         return decision.refusal().isEmpty()
                 ? decision
                 : refuseOrAudit(present, decision, call.peer().host(), requestName.get());
@@ -157,24 +212,16 @@ public final class AccessControl {
     public AccessDecision decide(Proof proof, Privilege needed, String host, String route) {
         PolicyRules present = rules;
         if (present.policy().mode() == AccessMode.OFF) {
-            return AccessDecision.UNCHECKED;
+            return present.identify(proof, AccessDecision.UNCHECKED);
         }
-        AccessDecision decision = present.decide(proof, needed, AccessControl::namesNoBroker);
-        return decision.refusal().isEmpty() ? decision : refuseOrAudit(present, decision, host, route);
+        AccessDecision decision = present.decide(proof, needed, PolicyRules::namesNoBroker);
+        return present.identify(
+                proof, decision.refusal().isEmpty() ? decision : refuseOrAudit(present, decision, host, route));
     }
 
-    /** Finds out, in every mode, whether the sender of a cluster command is a verified admin. It reports nothing. */
+    /** Finds out, in every mode, whether the sender of a cluster command is an admin. It reports nothing. */
     public AccessDecision decideClusterCommand(Proof proof) {
-        PolicyRules present = rules;
-        AccessDecision decision = present.decide(proof, Privilege.ADMINISTER, AccessControl::namesNoBroker);
-        if (!decision.verified() && present.policy().mode() == AccessMode.OFF) {
-            return AccessDecision.UNCHECKED;
-        }
-        return proof.key().filter(present::isWrong).isPresent() ? decision.withWrongKey() : decision;
-    }
-
-    private static Optional<String> namesNoBroker(BrokerScope scope) {
-        return Optional.empty();
+        return rules.decideClusterCommand(proof);
     }
 
     private AccessDecision refuseOrAudit(PolicyRules present, AccessDecision decision, String host, String what) {
@@ -188,7 +235,7 @@ public final class AccessControl {
         return new AccessDecision(
                 decision.caller(),
                 decision.verified(),
-                decision.mayOperate(),
+                decision.showsCallers(),
                 enforced ? Optional.of(what + " is refused: " + reason) : Optional.empty());
     }
 
@@ -201,12 +248,12 @@ public final class AccessControl {
                 reason);
     }
 
-    private Proof proofOf(Call call) {
+    private Proof proofOf(Call call, Optional<Proof.Key> token) {
         Optional<Proof.Key> key = call.signed().map(signed -> keyOf(signed, call.request()));
         Peer peer = call.peer();
         return peer.isTls() && !call.isRelayed()
-                ? new Proof(peer.certificateNames(), key, true)
-                : new Proof(List.of(), key, false);
+                ? new Proof(peer.certificateNames(), key, token, true)
+                : new Proof(List.of(), key, token, false);
     }
 
     /**
@@ -220,14 +267,14 @@ public final class AccessControl {
                 signed.accessKey(), secret -> counts && signed.isSignedWith(secret), signed.isCurrent(clock.millis()));
     }
 
-    /** Returns the signer of requests to the members. Without a key for that, only this node itself can verify them. */
+    /** Returns the signer of requests to the members. Without a policy, it signs only where that changes the reply. */
     public RequestSigner memberSigner() {
         return request -> {
-            AccessPolicy policy = policy();
-            return policy.mode() == AccessMode.OFF && policy.forMembers().isEmpty()
-                    ? request
-                    : RequestSigner.forNodes(policy.forMembers().orElse(own), clock)
-                            .sign(request);
+            PolicyRules present = rules;
+            boolean matters = present.policy().mode() != AccessMode.OFF
+                    || present.policy().forMembers().isPresent()
+                    || BeyondStock.isAskedBy(request.code());
+            return matters ? RequestSigner.forNodes(present.forMembers(), clock).sign(request) : request;
         };
     }
 

@@ -5,24 +5,17 @@ import java.util.Optional;
 /**
  * Says who has sent a request, and whether it is served.
  *
- * @param caller such as {@code key ops} or {@code anonymous}; empty while the mode is {@code off}
- * @param verified whether the caller has proven an identity of the policy
- * @param mayOperate whether an operator's request of this caller would be served too
+ * @param caller such as {@code key ops} or {@code anonymous}; empty if nobody has asked who it is
+ * @param verified whether the caller has proven an identity of the policy, or the admin token
+ * @param showsCallers whether the reply may name other callers: this one has the token, or an operator's rights
  * @param refusal why the request must not be served, for its sender
- * @param wrongKey whether a cluster command came with a key that is unknown, or whose secret it did not prove
  */
-public record AccessDecision(
-        String caller, boolean verified, boolean mayOperate, Optional<String> refusal, boolean wrongKey) {
-    /** The decision on every request while the mode is {@code off}. */
-    public static final AccessDecision UNCHECKED = new AccessDecision("", false, true, Optional.empty());
+public record AccessDecision(String caller, boolean verified, boolean showsCallers, Optional<String> refusal) {
+    /** The decision on an anonymous request that is served without a policy. */
+    public static final AccessDecision UNCHECKED = new AccessDecision("", false, false, Optional.empty());
 
-    public AccessDecision(String caller, boolean verified, boolean mayOperate, Optional<String> refusal) {
-        this(caller, verified, mayOperate, refusal, false);
-    }
-
-    AccessDecision withWrongKey() {
-        return new AccessDecision(caller, verified, mayOperate, refusal, true);
-    }
+    /** The decision on a request that the admin token allows. */
+    public static final AccessDecision BY_TOKEN = new AccessDecision("admin token", true, true, Optional.empty());
 
     /** Returns whether the caller is verified and has the privilege that was asked for. */
     public boolean isProven() {
@@ -32,5 +25,13 @@ public record AccessDecision(
     /** Returns the caller and its address, as events and the log name them. */
     public String requesterAt(String address) {
         return caller.isEmpty() ? address : caller + " at " + address;
+    }
+
+    AccessDecision refusedFor(String reason) {
+        return new AccessDecision(caller, verified, showsCallers, Optional.of(reason));
+    }
+
+    AccessDecision hidingCallers() {
+        return new AccessDecision(caller, verified, false, refusal);
     }
 }

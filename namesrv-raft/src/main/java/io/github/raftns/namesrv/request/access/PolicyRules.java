@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.request.access;
 
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.model.Printable;
@@ -12,23 +13,80 @@ import java.util.function.Function;
 /**
  * Finds the identity of a caller in a policy, and checks its role. A certificate decides if it allows the request.
  * Otherwise a key of the policy decides, and a caller that has shown neither is anonymous. An unknown key counts as none,
- * because a stock {@code mqadmin} always signs. Immutable.
+ * because a stock {@code mqadmin} always signs. The admin token counts for cluster commands, and elsewhere unless the policy is
+ * enforced. Immutable.
  */
 final class PolicyRules {
     private static final String ANONYMOUS = "anonymous";
 
+    /** This name has a space, so it cannot collide with a key of a policy. */
+    private static final String ALL_NODES = "all nodes";
+
     private final AccessPolicy policy;
+    private final NodeSecrets secrets;
+    private final Credentials own;
     private final Map<String, Identity> keys;
     private final AccessDecision anonymousAllowed;
 
-    /** @param own the key with which this node signs requests to itself */
-    PolicyRules(AccessPolicy policy, Credentials own) {
+    /** @param node the key of this node alone, which stands in for that of all nodes without a cluster key */
+    PolicyRules(AccessPolicy policy, NodeSecrets secrets, Credentials node) {
         this.policy = policy;
-        anonymousAllowed = new AccessDecision(ANONYMOUS, false, mayOperate(policy.anonymous()), Optional.empty());
+        this.secrets = secrets;
+        anonymousAllowed = new AccessDecision(ANONYMOUS, false, showsCallersToAnonymous(), Optional.empty());
+        List<String> ownSecrets = secrets.ofNodes().isEmpty() ? List.of(node.secret()) : secrets.ofNodes();
+        own = secrets.ofNodes().isEmpty() ? node : new Credentials(ALL_NODES, ownSecrets.getFirst());
         keys = new HashMap<>(policy.keys());
-        keys.put(
-                own.accessKey(),
-                new Identity(own.accessKey(), Role.OPERATOR, BrokerScope.ALL, false, List.of(own.secret())));
+        keys.put(own.accessKey(), new Identity(own.accessKey(), Role.OPERATOR, BrokerScope.ALL, false, ownSecrets));
+    }
+
+    NodeSecrets secrets() {
+        return secrets;
+    }
+
+    /** Returns the key with which this node signs its requests to the members. */
+    Credentials forMembers() {
+        return policy.forMembers().orElse(own);
+    }
+
+    /** Lets the token or an operator's identity count where no policy is enforced. */
+    AccessDecision identify(Proof proof, AccessDecision byPolicy) {
+        if (policy.mode() == AccessMode.ENFORCE || byPolicy.showsCallers()) {
+            return byPolicy;
+        }
+        if (proof.token().filter(claim -> whyNotToken(claim).isEmpty()).isPresent()) {
+            return AccessDecision.BY_TOKEN;
+        }
+        AccessDecision asOperator = decide(proof, Privilege.OPERATE, PolicyRules::namesNoBroker);
+        return asOperator.isProven() ? asOperator : byPolicy;
+    }
+
+    AccessDecision decideClusterCommand(Proof proof) {
+        AccessDecision decision = decide(proof, Privilege.ADMINISTER, PolicyRules::namesNoBroker);
+        if (decision.isProven()) {
+            return decision;
+        }
+        AccessDecision unproven =
+                !decision.verified() && policy.mode() == AccessMode.OFF ? AccessDecision.UNCHECKED : decision;
+        return proof.token()
+                .map(claim -> whyNotToken(claim).map(unproven::refusedFor).orElse(AccessDecision.BY_TOKEN))
+                .orElse(unproven);
+    }
+
+    static Optional<String> namesNoBroker(BrokerScope scope) {
+        return Optional.empty();
+    }
+
+    /** Returns why the claim does not prove an admin token, if it does not. */
+    Optional<String> whyNotToken(Proof.Key claim) {
+        if (secrets.tokens().stream().map(AdminToken::secret).noneMatch(claim.madeWith())) {
+            return Optional.of("this node does not accept the token, which is of another cluster or a former key");
+        }
+        return claim.current() ? Optional.empty() : Optional.of(tooOld("the token"));
+    }
+
+    private static String tooOld(String signer) {
+        return "the signature of " + signer + " is more than " + SignedRequest.CLOCK_DIFFERENCE_MAX.toMinutes()
+                + " minutes from this node's time; check both clocks";
     }
 
     AccessPolicy policy() {
@@ -51,26 +109,21 @@ final class PolicyRules {
         if (key != null) {
             Optional<String> unproven = whyUnproven(key, proof);
             return unproven.isPresent()
-                    ? new AccessDecision(ANONYMOUS, false, mayOperate(Role.NONE), unproven)
+                    ? new AccessDecision(ANONYMOUS, false, false, unproven)
                     : decide(key, needed, excess);
         }
         return byCertificate != null ? byCertificate : decideAnonymous(proof, needed);
     }
 
-    boolean isWrong(Proof.Key claim) {
-        Identity key = keys.get(claim.accessKey());
-        return key == null || !claim.current() || key.secrets().stream().noneMatch(claim.madeWith());
-    }
-
-    private boolean mayOperate(Role role) {
-        return policy.mode() != AccessMode.ENFORCE || Privilege.OPERATE.isGrantedTo(role);
+    private boolean showsCallersToAnonymous() {
+        return policy.mode() == AccessMode.ENFORCE && Privilege.OPERATE.isGrantedTo(policy.anonymous());
     }
 
     private AccessDecision decide(Identity identity, Privilege needed, Function<BrokerScope, Optional<String>> excess) {
         Optional<String> refusal = needed.isGrantedTo(identity.role())
                 ? excess.apply(identity.scope()).map(how -> identity.name() + " " + how)
                 : Optional.of(lacks(identity.name(), identity.role(), needed));
-        return new AccessDecision(identity.name(), true, mayOperate(identity.role()), refusal);
+        return new AccessDecision(identity.name(), true, Privilege.OPERATE.isGrantedTo(identity.role()), refusal);
     }
 
     private static Optional<String> whyUnproven(Identity key, Proof proof) {
@@ -80,9 +133,7 @@ final class PolicyRules {
                     "the request does not prove the secret of " + key.name() + "; check the caller's secret");
         }
         if (!claim.current()) {
-            return Optional.of(
-                    "the signature of " + key.name() + " is more than " + SignedRequest.CLOCK_DIFFERENCE_MAX.toMinutes()
-                            + " minutes from this node's time; check both clocks");
+            return Optional.of(tooOld(key.name()));
         }
         return key.requiresTls() && !proof.encrypted()
                 ? Optional.of(
@@ -103,7 +154,7 @@ final class PolicyRules {
         return new AccessDecision(
                 ANONYMOUS,
                 false,
-                mayOperate(policy.anonymous()),
+                showsCallersToAnonymous(),
                 Optional.of(lacks("an anonymous caller", policy.anonymous(), needed) + hint));
     }
 

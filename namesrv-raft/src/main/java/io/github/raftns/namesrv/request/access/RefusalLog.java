@@ -101,7 +101,7 @@ public final class RefusalLog {
         List<String> lines = all.stream()
                 .limit(SHOWN_MAX)
                 .map(kind -> (kind.result() == Result.REFUSED ? "refused " : "would refuse ") + kind.request()
-                        + " from " + kind.caller() + ": " + kind.reason())
+                        + " from " + kind.caller() + ": " + kind.reason() + " (in the last two minutes)")
                 .collect(Collectors.toCollection(ArrayList::new));
         if (all.size() > SHOWN_MAX) {
             lines.add(

@@ -5,38 +5,40 @@ import io.github.raftns.namesrv.replication.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.access.AccessDecision;
 import io.github.raftns.namesrv.request.access.RefusalLog;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on the commands of verified admins, and of callers that are on this host or hold the node's token. It refuses all
- * others, whatever the mode of the access policy and the role of anonymous callers.
+ * Passes on the commands of verified admins and of callers that hold the admin token. It refuses all others, wherever
+ * they run, and whatever the mode of the access policy and the role of anonymous callers.
  */
 public final class AdminGateway implements ClusterAdministration {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGateway.class);
 
-    private final AdminToken token;
-    private final boolean trustLoopback;
+    private final Predicate<String> isToken;
+
     private final RefusalLog refusals;
     private final AtomicReference<AdminRequest> lastPending = new AtomicReference<>();
     private final Function<AdminRequest, CompletionStage<AdminReply>> commands;
 
     public AdminGateway(
-            AdminToken token,
-            boolean trustLoopback,
+            Predicate<String> isToken,
             RefusalLog refusals,
             Function<AdminRequest, CompletionStage<AdminReply>> commands) {
-        this.token = token;
-        this.trustLoopback = trustLoopback;
+        this.isToken = isToken;
+
         this.refusals = refusals;
         this.commands = commands;
     }
@@ -59,23 +61,22 @@ public final class AdminGateway implements ClusterAdministration {
             return AdminReplies.now(AdminResult.REFUSED, "the request is not readable: " + unreadable.getMessage());
         }
         AccessDecision access = sender.access();
-        boolean local = trustLoopback
-                && sender.onLoopback()
-                && !access.wrongKey()
-                && request.getToken().isEmpty();
-        if (!access.isProven() && !local && !token.matches(request.getToken())) {
-            String reason = "cluster commands are accepted only "
-                    + (trustLoopback ? "over loopback without a proxy or wrong credentials, " : "")
-                    + "from a verified admin, or with the file "
-                    + AdminToken.FILE_NAME + " from this node's data directory"
+        if (!access.isProven() && isToken.test(request.getToken())) {
+            access = AccessDecision.BY_TOKEN;
+        }
+        if (!access.isProven()) {
+            String reason = "cluster commands need an admin's key, or the file " + AdminToken.FILE_NAME
+                    + " from a node's data directory"
                     + access.refusal().map(why -> "; " + why).orElse("");
             refusals.record(RefusalLog.Result.REFUSED, access.requesterAt(sender.host()), "a cluster command", reason);
-            return AdminReplies.now(AdminResult.NOT_AUTHORIZED, reason);
+            return CompletableFuture.completedStage(AdminReplies.of(AdminResult.NOT_AUTHORIZED, reason).toBuilder()
+                    .setChecksSignature(true)
+                    .build());
         }
         AdminRequest command = request.toBuilder()
                 .setRequester(access.requesterAt(sender.address()))
                 .build();
-        log(command, access.isProven() ? "role" : local ? "loopback" : "token");
+        log(command, access.equals(AccessDecision.BY_TOKEN) ? "token" : "role");
         return commands.apply(command).whenComplete((reply, failure) -> {
             if (failure == null && reply.getResult() == AdminResult.PENDING) {
                 lastPending.set(command);

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.console;
 
+import io.github.raftns.namesrv.server.http.Request;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.rpc.codec.MessageJson;
@@ -9,11 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 
 /**
  * Answers {@code /api/cluster} with the members and their statuses. Listing the members takes a place in the queue of
- * the operator's commands, so all callers share one answer, and a new one is begun at most once a second.
+ * the operator's commands, so readers with the same rights share one answer, and a new one is begun at most once a
+ * second.
  */
 final class ClusterReport {
     private static final Duration SHARED_FOR = Duration.ofSeconds(1);
@@ -26,16 +27,16 @@ final class ClusterReport {
         this.node = node;
     }
 
-    CompletionStage<Response> get(Executor executor) {
+    CompletionStage<Response> get(Request request) {
         long now = node.clock().nanoTime();
         if (latest == null || (latest.isDone() && now - begunNanos >= SHARED_FOR.toNanos())) {
             CompletionStage<List<NodeStatus>> statuses = node.runtime()
                     .get()
-                    .map(runtime -> runtime.members().statuses())
+                    .map(runtime -> runtime.members().onBehalfOf(request).statuses())
                     .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
             latest = node.listMembers()
                     .get()
-                    .thenCombineAsync(statuses, ClusterReport::response, executor)
+                    .thenCombineAsync(statuses, ClusterReport::response, request.executor())
                     .toCompletableFuture();
             begunNanos = now;
         }

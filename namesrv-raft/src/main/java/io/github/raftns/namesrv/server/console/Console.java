@@ -58,7 +58,8 @@ public final class Console {
     private static final int ROWS_MAX = EventPages.SIZE_MAX;
 
     private final Node node;
-    private final ClusterReport cluster;
+    private final ClusterReport clusterWithCallers;
+    private final ClusterReport clusterWithoutCallers;
 
     /**
      * Holds the parts of the node that the console reads, which last as long as the process.
@@ -92,7 +93,8 @@ public final class Console {
 
     private Console(Node node) {
         this.node = node;
-        cluster = new ClusterReport(node);
+        clusterWithCallers = new ClusterReport(node);
+        clusterWithoutCallers = new ClusterReport(node);
     }
 
     public static List<Route> routes(Node node) {
@@ -102,7 +104,7 @@ public final class Console {
                 local("/", request -> ConsoleFiles.page()).needing(Privilege.of(RequestCode.LIST_EVENTS)),
                 local("/console/*", request -> ConsoleFiles.at(request.path())),
                 local("/api/node", request -> console.describeNode()),
-                Route.get("/api/cluster", WORKER, request -> console.cluster.get(request.executor())),
+                Route.get("/api/cluster", WORKER, console::cluster),
                 Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/groups", WORKER, console::groups).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
@@ -116,6 +118,10 @@ public final class Console {
 
     private static Route local(String path, Function<Request, Response> answer) {
         return Route.get(path, WORKER, request -> CompletableFuture.completedFuture(answer.apply(request)));
+    }
+
+    private CompletionStage<Response> cluster(Request request) {
+        return (request.showsCallers() ? clusterWithCallers : clusterWithoutCallers).get(request);
     }
 
     private Response describeNode() {
@@ -207,7 +213,7 @@ public final class Console {
                 .setSearch(name(request, "search"))
                 .setLimit(limit(request))
                 .build();
-        return ClusterClients.get(runtime().members(), query, request.executor());
+        return ClusterClients.get(runtime().members().onBehalfOf(request), query, request.executor());
     }
 
     private Response topics(Request request) {
@@ -300,7 +306,7 @@ public final class Console {
                 .setTopic(topic)
                 .setZone(name(request, "zone"))
                 .build();
-        MemberRequests members = runtime().members();
+        MemberRequests members = runtime().members().onBehalfOf(request);
         return members.askLeader(RequestCode.EXPLAIN_TOPIC, question.toByteArray())
                 .thenCombineAsync(
                         ClusterClients.brokerLists(members, request.executor()),
@@ -320,6 +326,7 @@ public final class Console {
                 .build();
         return runtime()
                 .members()
+                .onBehalfOf(request)
                 .askLeader(RequestCode.LIST_EVENTS, query.toByteArray())
                 .thenApplyAsync(
                         answer -> relayed(answer, "page", answer.parse(EventPage.parser())), request.executor());

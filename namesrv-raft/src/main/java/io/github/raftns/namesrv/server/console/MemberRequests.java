@@ -1,8 +1,10 @@
 package io.github.raftns.namesrv.server.console;
 
+import io.github.raftns.namesrv.server.http.Request;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.client.ConnectionCache;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -15,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -32,21 +36,40 @@ public final class MemberRequests {
     private final Member self;
     private final Supplier<Optional<Member>> leader;
     private final Supplier<List<Member>> members;
+    private final SortedMap<String, String> fields;
 
     public MemberRequests(
             ConnectionCache connections,
             Member self,
             Supplier<Optional<Member>> leader,
             Supplier<List<Member>> members) {
+        this(connections, self, leader, members, Collections.emptySortedMap());
+    }
+
+    private MemberRequests(
+            ConnectionCache connections,
+            Member self,
+            Supplier<Optional<Member>> leader,
+            Supplier<List<Member>> members,
+            SortedMap<String, String> fields) {
+        this.fields = fields;
         this.connections = connections;
         this.self = self;
         this.leader = leader;
         this.members = members;
     }
 
+    /** Returns the requests for a reader of the console. Their replies name callers only if the reader may see them. */
+    MemberRequests onBehalfOf(Request reader) {
+        return reader.showsCallers()
+                ? this
+                : new MemberRequests(
+                        connections, self, leader, members, new TreeMap<>(Map.of(ExtensionFields.HIDE_CALLERS, "1")));
+    }
+
     /** Asks the leader, or this node if there is none or it fails. Fails with {@link RequestFailed} if both do. */
     CompletionStage<Answer> askLeader(int code, byte[] body) {
-        OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
+        OutgoingRequest request = OutgoingRequest.of(code, fields, EncodedBody.owning(body));
         Optional<Member> known = leader.get();
         if (known.isEmpty() || known.get().id().equals(self.id())) {
             return ask(self, known.isPresent(), request);
@@ -72,7 +95,7 @@ public final class MemberRequests {
     }
 
     private Map<Member, CompletableFuture<Answer>> askEach(int code, byte[] body) {
-        OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
+        OutgoingRequest request = OutgoingRequest.of(code, fields, EncodedBody.owning(body));
         Map<Member, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
         members.get().forEach(member -> asked.put(member, ask(member, false, request)));
         return asked;
@@ -97,7 +120,7 @@ public final class MemberRequests {
     private CompletableFuture<Optional<NodeStatus>> status(Member member) {
         EncodedBody withGroups = EncodedBody.owning(
                 StatusRequest.newBuilder().setWithGroups(true).build().toByteArray());
-        return ask(member, false, OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap(), withGroups))
+        return ask(member, false, OutgoingRequest.of(RequestCode.NODE_STATUS, fields, withGroups))
                 .thenApply(answer -> Optional.of(answer.parse(NodeStatus.parser()))
                         .filter(status -> status.getNodeId().equals(member.id().value())))
                 .exceptionally(silent -> Optional.empty());

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.state.inspect.ClientSearch;
 import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.EventSearch;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
+import io.github.raftns.namesrv.state.inspect.Requesters;
 import io.github.raftns.namesrv.state.inspect.TopicExplainer;
 import io.github.raftns.namesrv.state.inspect.TopicFacts;
 import io.github.raftns.namesrv.state.row.EventHistory;
@@ -20,6 +21,7 @@ import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -85,11 +87,12 @@ final class InspectionHandler {
                     nameConflicts.get(),
                     skippedTopics::of,
                     failoverGroups.get());
-            return (copy.isPresent()
+            TopicExplanation explanation = (copy.isPresent()
                             ? TopicExplainer.explainProvisional(facts, context.view())
                             : explainCommitted(facts))
                     .setFromLeader(leadership.current().isLeader())
                     .build();
+            return context.access().showsCallers() ? explanation : new Requesters(context.view()).hideIn(explanation);
         });
     }
 
@@ -103,13 +106,16 @@ final class InspectionHandler {
             throws InvalidProtocolBufferException {
         EventSearch search =
                 NativeFields.read(EventQuery.parseFrom(request.body().buffer()), EventSearch::new);
-        answer(context, permit, history -> search.page(context.view(), history));
+        answer(context, permit, history -> {
+            EventPage page = search.page(context.view(), history);
+            return context.access().showsCallers() ? page : new Requesters(context.view()).hideIn(page);
+        });
     }
 
     void listClients(RequestContext context, Permit permit, NativeRequest request)
             throws InvalidProtocolBufferException {
-        ClientSearch search =
-                new ClientSearch(ClientQuery.parseFrom(request.body().buffer()));
+        ClientSearch search = new ClientSearch(
+                ClientQuery.parseFrom(request.body().buffer()), context.access().showsCallers());
         workerReplies.answer(
                 context,
                 permit,

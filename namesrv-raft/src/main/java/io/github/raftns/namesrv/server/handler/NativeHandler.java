@@ -126,7 +126,8 @@ final class NativeHandler {
                                 permit -> onWorker(context, permit, () -> replies.losses(context.view())),
                                 () -> context.reply(OutcomeReply.overloaded()));
             } else {
-                context.reply(ok(replies.status(context.view(), context.access().mayOperate(), asked.getWithGroups())));
+                context.reply(
+                        ok(replies.status(context.view(), context.access().showsCallers(), asked.getWithGroups())));
             }
         } catch (InvalidProtocolBufferException unreadable) {
             context.reply(unreadable(request, unreadable));
@@ -233,8 +234,7 @@ final class NativeHandler {
                         new ClusterAdministration.RequestOrigin(
                                 context.access(),
                                 context.peer().host(),
-                                context.peer().remoteAddress(),
-                                context.peer().isLoopback()))
+                                context.peer().remoteAddress()))
                 .thenAccept(reply -> {
                     permit.close();
                     context.reply(Response.ok(EncodedBody.owning(reply)));

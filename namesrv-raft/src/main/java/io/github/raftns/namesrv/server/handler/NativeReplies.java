@@ -25,6 +25,7 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.HiddenCallers;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.ClusterSetting;
@@ -92,7 +93,7 @@ final class NativeReplies {
         this.lostBrokers = lostBrokers;
     }
 
-    NodeStatus status(RouteView view, boolean forOperator, boolean withGroups) {
+    NodeStatus status(RouteView view, boolean showsCallers, boolean withGroups) {
         Leadership raft = leadership.current();
         NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
@@ -134,11 +135,10 @@ final class NativeReplies {
             nameConflicts.get().forEach(pair -> status.addNameConflicts(pair.finding()));
         }
         List<String> restricted = health.security().operatorWarnings();
-        if (forOperator) {
+        if (showsCallers) {
             status.addAllWarnings(restricted);
         } else if (!restricted.isEmpty()) {
-            status.addWarnings(
-                    "there are refusals or faults of the policy, which only an operator's key or certificate shows");
+            status.addWarnings(HiddenCallers.WARNING);
         }
         Membership membership = view.configuration().membership();
         for (ClusterMember row : membership.orElseExpect(nodeInfo.members())) {

@@ -46,11 +46,13 @@ import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.message.UpdateConfigRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.RequestHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -259,6 +261,10 @@ public final class RequestRouter implements RequestHandler {
         switch (request.code()) {
             case RequestCode.LOOKUP_TOPICS ->
                 reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
+            case RequestCode.FIND_TOKEN -> {
+                String file = context.peer().isLocal() ? access.tokenFile() : "";
+                context.reply(Response.ok(EncodedBody.owning(file.getBytes(StandardCharsets.UTF_8))));
+            }
             case RequestCode.REPLACE_OUTER_ADDRESS ->
                 reads.whenLatest(context, () -> handlers.nativeCodes().handle(context, request));
             case RequestCode.DIGEST_AT,

@@ -3,6 +3,9 @@ package io.github.raftns.namesrv.server.http;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.AccessDecision;
 import io.github.raftns.namesrv.request.access.Proof;
+import io.github.raftns.rpc.auth.AdminToken;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.tls.TlsMode;
@@ -12,25 +15,39 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Applies TLS and the access policy to the HTTP port. A caller shows a client certificate, or an access key and its secret
- * as Basic credentials. Routes that need no privilege are also served without TLS in every mode, since probes and stock
- * clients cannot be given a certificate.
+ * Applies TLS and the access policy to the HTTP port. A caller shows a client certificate, or Basic credentials: an
+ * access key and its secret, or the admin token as the password. Routes that need no privilege are also served without
+ * TLS in every mode, since probes and stock clients cannot be given a certificate.
  *
  * @param tls the TLS configuration of the remoting port
+ * @param hostNames supplies the names under which anonymous callers get the console, on the event loop
  */
-public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
+public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access, Supplier<List<String>> hostNames) {
     private static final String BASIC = "Basic ";
     private static final Proof.Key UNKNOWN_KEY = new Proof.Key("", secret -> false, true);
 
     /** Describes the client of a connection. */
-    record Client(InetAddress address, boolean onLoopback, boolean encrypted, List<String> certificateNames) {}
+    record Client(InetAddress address, boolean isLocal, boolean encrypted, List<String> certificateNames) {
+        /** A password is asked for and accepted only over TLS or loopback, where the network cannot read it. */
+        boolean isConfidential() {
+            return encrypted || address.isLoopbackAddress();
+        }
+
+        RequestFailed askToLogIn(String reason) {
+            return isConfidential()
+                    ? RequestFailed.unauthorized(reason)
+                    : RequestFailed.forbidden(reason + "; a password is accepted only over https or loopback");
+        }
+    }
 
     /** Returns the handler that comes first in a connection. Which routes need TLS is decided for each request. */
     ChannelHandler detector() {
@@ -47,27 +64,31 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
     }
 
     /** @throws RequestFailed when the request must not be served */
-    AccessDecision check(Route route, HttpHeaders headers, Client client) {
+    AccessDecision check(Route route, HttpHeaders headers, byte[] body, Client client) {
         if (route.privilege().isEmpty()) {
             return AccessDecision.UNCHECKED;
         }
         if (mode == TlsMode.ENFORCING && !client.encrypted()) {
             throw RequestFailed.forbidden(route.path() + " is served only over TLS; use https");
         }
-        // Basic credentials are asked for and accepted only over TLS or loopback, where the network cannot read them.
-        boolean confidential = client.encrypted() || client.address().isLoopbackAddress();
-        Proof proof = new Proof(
-                client.certificateNames(), confidential ? keyOf(headers) : Optional.empty(), client.encrypted());
+        Optional<Proof.Key> key = client.isConfidential() ? keyOf(headers) : Optional.empty();
         if (route.handler() instanceof AdminRoute) {
-            return access.decideClusterCommand(proof); // the token or loopback may yet allow it
+            Optional<Proof.Key> token = Optional.ofNullable(headers.get(AdminToken.HEADER))
+                    .map(value -> access.tokenClaim(value, RequestCode.ADMINISTER_CLUSTER, ByteBuffer.wrap(body)));
+            return access.decideClusterCommand(new Proof(client.certificateNames(), key, token, client.encrypted()));
         }
+        Proof proof = new Proof(client.certificateNames(), key, key, client.encrypted());
         AccessDecision decision =
                 access.decide(proof, route.privilege().get(), client.address().getHostAddress(), "GET " + route.path());
         if (decision.refusal().isPresent()) {
-            throw confidential
-                    ? RequestFailed.unauthorized(decision.refusal().get())
-                    : RequestFailed.forbidden(decision.refusal().get()
-                            + "; a key is accepted only over https (raft.httpTls) or loopback");
+            throw client.askToLogIn(decision.refusal().get());
+        }
+        Optional<String> foreign = route.checksHost() && !decision.verified()
+                ? HostNames.foreign(headers.get("Host", ""), hostNames.get())
+                : Optional.empty();
+        if (foreign.isPresent()) {
+            throw client.askToLogIn("to use the console under the name " + Printable.excerpt(foreign.get())
+                    + ", add it to raft.httpHosts, or log in with the text of admin-token or an operator's key");
         }
         return decision;
     }

@@ -23,10 +23,11 @@ public final class NodeRoutes {
                 Route.probe(
                         "/readyz", request -> readyz(request.flag("strict") ? strictReadiness.get() : readiness.get())),
                 Route.get(
-                        "/metrics",
-                        "metrics",
-                        request -> CompletableFuture.completedFuture(
-                                Response.ok("text/plain; version=0.0.4", metrics.get()))),
+                                "/metrics",
+                                "metrics",
+                                request -> CompletableFuture.completedFuture(
+                                        Response.ok("text/plain; version=0.0.4", metrics.get())))
+                        .underAnyName(),
                 // Stock clients ask for nsaddr or their configured subgroup, and may append their unit. All get the
                 // same list, without a line end, which some would take for a part of the last address.
                 Route.probe("/rocketmq/*", request -> Response.ok("text/plain", addresses.get())),

@@ -95,6 +95,11 @@ public final class Request {
         return peer;
     }
 
+    /** Returns whether the response may name other callers. */
+    public boolean showsCallers() {
+        return access.showsCallers();
+    }
+
     AccessDecision access() {
         return access;
     }

@@ -13,9 +13,15 @@ import java.util.function.Function;
  * @param path a whole path, or one that ends in {@code /*}, which stands for any one segment
  * @param worker names the thread that calls the handler, which routes may share; empty for the port's event loop
  * @param privilege what the caller needs; empty if the route is open to all
+ * @param checksHost whether an anonymous caller must use a name of this cluster; see {@link HostNames}
  */
 public record Route(
-        List<String> methods, String path, Optional<String> worker, Optional<Privilege> privilege, Handler handler) {
+        List<String> methods,
+        String path,
+        Optional<String> worker,
+        Optional<Privilege> privilege,
+        boolean checksHost,
+        Handler handler) {
     private static final List<String> READ_METHODS = List.of("GET", "HEAD");
 
     /** Answers the requests of one route. */
@@ -32,21 +38,27 @@ public record Route(
                 path,
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 request -> CompletableFuture.completedFuture(answer.apply(request)));
     }
 
     /** Returns a route for {@code GET} and {@code HEAD} whose handler runs on a worker, and so may be slow. */
     public static Route get(String path, String worker, Handler handler) {
-        return new Route(READ_METHODS, path, Optional.of(worker), Optional.of(Privilege.READ), handler);
+        return new Route(READ_METHODS, path, Optional.of(worker), Optional.of(Privilege.READ), true, handler);
     }
 
     /** Returns the same route for callers with this privilege. */
     public Route needing(Privilege other) {
-        return new Route(methods, path, worker, Optional.of(other), handler);
+        return new Route(methods, path, worker, Optional.of(other), checksHost, handler);
+    }
+
+    /** Returns the same route for callers under any host name. */
+    Route underAnyName() {
+        return new Route(methods, path, worker, privilege, false, handler);
     }
 
     static Route post(String path, String worker, Handler handler) {
-        return new Route(List.of("POST"), path, Optional.of(worker), Optional.of(Privilege.ADMINISTER), handler);
+        return new Route(List.of("POST"), path, Optional.of(worker), Optional.of(Privilege.ADMINISTER), false, handler);
     }
 
     boolean matches(String asked) {

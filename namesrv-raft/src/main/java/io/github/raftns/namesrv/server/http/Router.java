@@ -62,7 +62,7 @@ final class Router implements AutoCloseable {
             return CompletableFuture.completedFuture(
                     Response.error(405, route.path() + " takes only " + allowed).withHeader("Allow", allowed));
         }
-        AccessDecision access = security.check(route, head.headers(), client);
+        AccessDecision access = security.check(route, head.headers(), body, client);
         Function<Executor, CompletionStage<Response>> call = executor -> route.handler()
                 .handle(new Request(path, target.rawQuery(), head.headers(), body, client, access, executor));
         return route.worker().map(name -> workers.get(name).submit(call)).orElseGet(() -> call.apply(Runnable::run));

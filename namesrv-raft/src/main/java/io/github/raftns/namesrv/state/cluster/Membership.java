@@ -21,8 +21,11 @@ public record Membership(long revision, int featureLevel, boolean established, L
      */
     public static final int LOWEST_FEATURE_LEVEL = 5;
 
+    /** From this feature level on, every member speaks TLS, and the Raft port accepts no plain connection. */
+    public static final int TLS_FEATURE_LEVEL = 6;
+
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = 5;
+    public static final int NEWEST_FEATURE_LEVEL = 6;
 
     /** The membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());
@@ -43,6 +46,10 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** Returns whether the feature level must be raised before a node of this release serves or writes. */
     public boolean isBelowLowestLevel() {
         return featureLevel < LOWEST_FEATURE_LEVEL;
+    }
+
+    public boolean requiresTls() {
+        return featureLevel >= TLS_FEATURE_LEVEL;
     }
 
     public Optional<ClusterMember> member(NodeId id) {

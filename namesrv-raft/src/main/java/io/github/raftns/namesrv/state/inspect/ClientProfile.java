@@ -119,9 +119,9 @@ public record ClientProfile(
     }
 
     /** Returns the group under which a used connection is listed, without the number of its connections. */
-    ClientGroup group() {
+    ClientGroup group(String shownHost) {
         return ClientGroup.newBuilder()
-                .setHost(host)
+                .setHost(shownHost)
                 .setKind(kind())
                 .setLanguage(language.name())
                 .setVersion(release())

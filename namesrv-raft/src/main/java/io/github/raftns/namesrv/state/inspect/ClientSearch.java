@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.ClientLists;
+import io.github.raftns.rpc.inspect.HiddenCallers;
 import io.github.raftns.rpc.wire.ClientGroup;
 import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientQuery;
@@ -17,8 +18,11 @@ public final class ClientSearch {
     private final String text;
     private final int limit;
     private final boolean withGroups;
+    private final boolean showsHosts;
 
-    public ClientSearch(ClientQuery query) {
+    /** @param showsHosts if false, the connections of all hosts are counted together, and no search finds a host */
+    public ClientSearch(ClientQuery query, boolean showsHosts) {
+        this.showsHosts = showsHosts;
         text = query.getSearch().toLowerCase(Locale.ROOT);
         withGroups = !query.getWithoutGroups();
         limit = query.getLimit() > 0 ? Math.min(query.getLimit(), ClientLists.GROUPS_MAX) : ClientLists.GROUPS_MAX;
@@ -30,7 +34,7 @@ public final class ClientSearch {
         connections.stream()
                 .filter(connection -> withGroups && !connection.isUnused())
                 .forEach(connection -> {
-                    ClientGroup group = connection.group();
+                    ClientGroup group = connection.group(showsHosts ? connection.host() : HiddenCallers.ADDRESS);
                     if (matches(group)) {
                         ClientLists.add(
                                 groups.computeIfAbsent(group, ClientGroup::toBuilder),

@@ -35,6 +35,8 @@ export const TEXTS = {
   Topic: "Topic",
 
   // widgets.js
+  "Callers' addresses need the admin token": "查看调用方地址需要管理令牌",
+  "Log in to see": "登录后查看",
   "{0} s": "{0} 秒",
   "{0} min": "{0} 分钟",
   "{0} h": "{0} 小时",

@@ -4,7 +4,7 @@
 import { label } from "./codes.js";
 import { html, verbatim } from "./dom.js";
 import { listed, number, phrase, t } from "./language.js";
-import { badge, empty, inEnglish, listFooter, name, notice, table, tile } from "./widgets.js";
+import { badge, caller, empty, inEnglish, listFooter, name, notice, table, tile } from "./widgets.js";
 
 /** @import { ClientsReply } from "./replies.js" */
 /** @import { Row } from "./widgets.js" */
@@ -49,7 +49,7 @@ export function clientList({ clients, missing }) {
       group.staysOnHungNode,
     ]),
     cells: [
-      name(group.host),
+      caller(group.host),
       kind(group),
       name(group.language),
       [verbatim(group.version) || "–", group.staysOnHungNode && [" ", badge("warn", t("stays on a hung node"))]],

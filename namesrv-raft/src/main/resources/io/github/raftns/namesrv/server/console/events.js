@@ -5,7 +5,18 @@ import { codeBadge, explained } from "./codes.js";
 import { html } from "./dom.js";
 import { t } from "./language.js";
 import { current, withQuery } from "./location.js";
-import { ago, brokerLink, dateTime, detail, empty, listFooter, name, table, unlessFromLeader } from "./widgets.js";
+import {
+  ago,
+  brokerLink,
+  caller,
+  dateTime,
+  detail,
+  empty,
+  listFooter,
+  name,
+  table,
+  unlessFromLeader,
+} from "./widgets.js";
 
 /** @import { ClusterEvent, EventsReply } from "./replies.js" */
 /** @import { Row } from "./widgets.js" */
@@ -23,7 +34,7 @@ export function eventList(reply) {
       codeBadge(event.kind),
       event.broker ? brokerLink(event.broker) : "–",
       [html("div.sentence", {}, explained(event.kind, withoutTopicList(event))), topics(event)],
-      event.requester ? name(event.requester) : "–",
+      event.requester ? caller(event.requester) : "–",
     ],
   }));
   return [

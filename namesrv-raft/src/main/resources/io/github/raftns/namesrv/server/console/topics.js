@@ -9,6 +9,7 @@ import {
   ago,
   badge,
   brokerLink,
+  caller,
   detail,
   empty,
   inEnglish,
@@ -183,7 +184,7 @@ function finding(found) {
       found.broker !== "" && html("b", {}, brokerLink(found.broker)),
       detail(
         found.timeMillis > 0 && ago(found.timeMillis),
-        found.requester !== "" && phrase(" by {0}", name(found.requester)),
+        found.requester !== "" && phrase(" by {0}", caller(found.requester)),
       ),
     ),
     html("div", {}, explained(found.cause, found.detail)),

@@ -163,3 +163,13 @@ export function listFooter(summary, shown, hasMore) {
       : t("Narrow the search to see the rest.");
   return html("footer", {}, html("span", {}, summary), hasMore && more);
 }
+
+/** What a node sends in place of a caller's address until the reader has logged in. */
+const HIDDEN = "hidden";
+
+/** @param {string} address of a client, or the requester of a change */
+export function caller(address) {
+  return address === HIDDEN
+    ? html("a", { href: "login", title: t("Callers' addresses need the admin token") }, t("Log in to see"))
+    : name(address);
+}

@@ -135,9 +135,8 @@ class AccessPolicyFileTest {
     }
 
     @Test
-    void nodesNeedAKeyWhenAnonymousCallersMayNotRead() {
-        assertThatThrownBy(() -> parse("mode=enforce\nanonymous=none"))
-                .hasMessageContainingAll("policy:2", "members.key");
+    void nodesNeedNoKeyOfThePolicyEvenIfAnonymousCallersMayNotRead() throws ConfigFault {
+        assertThat(parse("mode=enforce\nanonymous=none").forMembers()).isEmpty();
     }
 
     @Test

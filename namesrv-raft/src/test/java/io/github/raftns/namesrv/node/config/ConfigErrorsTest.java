@@ -21,7 +21,6 @@ class ConfigErrorsTest {
         "accessPolicy, raft.accessPolicy",
         "raft.access-policy, raft.accessPolicy",
         "raft.tls.Mode, raft.tls.mode",
-        "raft.trustLoopBack, raft.trustLoopback",
         "raft.boostrap, raft.bootstrap",
         "raft.restoreForm, raft.restoreFrom",
         "raft.peer, raft.peers",

@@ -206,6 +206,7 @@ class ConfigFileTest {
                         node: raft.bootstrap=all
                         node: raft.brokerTls=false
                         node: raft.clusterId=
+                        node: raft.clusterKey=
                         node: raft.controllerPort=0
                         node: raft.dataDir=
                         node: raft.disconnectGrace=2s
@@ -213,8 +214,9 @@ class ConfigFileTest {
                         node: raft.fenceAfter=10s
                         node: raft.frameBytesMax=16m
                         node: raft.hostSharePercent=100
+                        node: raft.httpHosts=
                         node: raft.httpPort=
-                        node: raft.httpTls=disabled
+                        node: raft.httpTls=permissive
                         node: raft.inflatedBytesMax=64m
                         node: raft.logDir=
                         node: raft.logFileBytesMax=64m
@@ -238,10 +240,10 @@ class ConfigFileTest {
                         node: raft.tableBytesMax=
                         node: raft.tls.certPath=
                         node: raft.tls.keyPath=
-                        node: raft.tls.mode=disabled
+                        node: raft.tls.mode=permissive
                         node: raft.tls.sharedName=
                         node: raft.tls.trustCertPath=
-                        node: raft.trustLoopback=true
+                        node: raft.trustLoopback=false
                         node: raft.withoutQuorum=keep-routes
                         node: serverChannelMaxIdleTimeSeconds=120
                         node: serverSelectorThreads=
@@ -327,7 +329,34 @@ class ConfigFileTest {
                 "raft.tls.mode=permissive\nraft.tls.certPath=a\nraft.tls.keyPath=b\n");
 
         assertThatThrownBy(() -> ConfigFile.read(file, folder, new Properties()))
-                .hasMessageContainingAll("node.properties:1", "raft.tls.trustCertPath is missing");
+                .hasMessageContainingAll("node.properties:2", "raft.tls.trustCertPath is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "raft.trustLoopback=true, --token-file",
+        "raft.tls.mode=disabled, ns keygen",
+        "raft.httpHosts=a.example:80, without ports"
+    })
+    void aSettingThatCannotHoldIsRefusedWithTheStepToTake(String line, String step, @TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("node.properties"), line);
+
+        assertThatThrownBy(() -> ConfigFile.read(file, folder, new Properties()))
+                .hasMessageContainingAll("node.properties:1", step);
+    }
+
+    @Test
+    void theSecuredFileOfTheFormerManualStillWorksAndItsKeyLiesBesideIt(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("node.properties"),
+                "raft.trustLoopback=false\nraft.tls.mode=enforcing\nraft.tls.certPath=a\nraft.tls.keyPath=b\nraft.tls.trustCertPath=c\n");
+
+        NodeConfig config = ConfigFile.read(file, folder, new Properties());
+
+        assertThat(config.warnings()).isEmpty();
+        assertThat(config.security().refusesPlainPeers()).isTrue();
+        assertThat(config.security().clusterKey()).isEqualTo(folder.resolve("cluster.pem"));
     }
 
     @Test
@@ -340,6 +369,7 @@ class ConfigFileTest {
                 .containsExactlyInAnyOrder(
                         "raft.accessPolicy",
                         "raft.clusterId",
+                        "raft.httpHosts",
                         "raft.logDir",
                         "raft.peers",
                         "raft.restoreFrom",

@@ -38,7 +38,8 @@ class LifecycleRulesTest {
                 return backup.orElseThrow();
             }
         };
-        return new LifecycleRules(new FoundingRules(self.settings(bootstrap), backups, () -> new UUID(0, 9), time));
+        return new LifecycleRules(
+                new FoundingRules(self.settings(bootstrap), backups, () -> new UUID(0, 9), time, () -> false));
     }
 
     private Step next(ReportBuilder self, ReportBuilder... others) throws CannotRun {
@@ -119,10 +120,10 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void aListedNodeThatIsNotHeardAtAFirstStartCountsAsTheLowestLevel() throws CannotRun {
+    void aFirstStartClosesTheRaftPortEvenIfAListedNodeIsNotHeard() throws CannotRun {
         bootstrap = Bootstrap.MAJORITY;
 
-        assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(5);
+        assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(Membership.TLS_FEATURE_LEVEL);
     }
 
     @Test
@@ -134,14 +135,14 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void aMigrationReachesTheLowestLevel() throws CannotRun {
+    void aMigrationClosesTheRaftPort() throws CannotRun {
         DiskState.Condition former = DiskState.Condition.FORMAT_ONE;
 
         assertThat(foundedLevel(
                         agreeing(1).condition(former),
                         agreeing(2).condition(former),
                         agreeing(3).condition(former)))
-                .isEqualTo(5);
+                .isEqualTo(Membership.TLS_FEATURE_LEVEL);
     }
 
     /** Returns a node that supports level 7 and has agreed that node 1 founds. */

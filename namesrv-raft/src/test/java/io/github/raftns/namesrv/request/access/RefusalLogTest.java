@@ -31,7 +31,8 @@ class RefusalLogTest {
         refusals.record(RefusalLog.Result.AUDITED, "key a at host", "request 103", "no role");
 
         nextWindow();
-        assertThat(refusals.recent()).containsExactly("would refuse request 103 from key a at host: no role");
+        assertThat(refusals.recent())
+                .containsExactly("would refuse request 103 from key a at host: no role (in the last two minutes)");
 
         nextWindow();
         assertThat(refusals.recent()).isEmpty();
@@ -42,7 +43,7 @@ class RefusalLogTest {
         refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "no role");
         refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "wrong secret");
 
-        assertThat(refusals.recent()).hasSize(2).last().asString().endsWith("wrong secret");
+        assertThat(refusals.recent()).hasSize(2).last().asString().contains("wrong secret");
     }
 
     @Test
@@ -52,7 +53,8 @@ class RefusalLogTest {
         }
         refusals.record(RefusalLog.Result.REFUSED, "key b at host", "request 103", "no role");
 
-        assertThat(refusals.recent()).contains("refused request 103 from key b at host: no role");
+        assertThat(refusals.recent())
+                .contains("refused request 103 from key b at host: no role (in the last two minutes)");
     }
 
     @Test

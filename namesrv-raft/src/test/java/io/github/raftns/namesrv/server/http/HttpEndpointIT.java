@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpEndpointIT {
     private static final HttpSecurity NO_SECURITY =
-            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off());
+            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off(), List::of);
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Readiness readiness = new Readiness(true, "", "LEADER", 3, "1", 42);
     private volatile Health health = Health.LIVE;
@@ -46,7 +46,7 @@ class HttpEndpointIT {
                         () -> "raftns_ready 1\n",
                         () -> addresses,
                         (request, sender) -> CompletableFuture.completedFuture(
-                                (request.remaining() + " " + sender.onLoopback()).getBytes(StandardCharsets.UTF_8))),
+                                (request.remaining() + " " + sender.host()).getBytes(StandardCharsets.UTF_8))),
                 HttpLimits.DEFAULT,
                 NO_SECURITY);
     }
@@ -135,29 +135,18 @@ class HttpEndpointIT {
     }
 
     @Test
-    void aCommandOverLoopbackCountsAsLocalUnlessABrowserOrProxySentIt() throws Exception {
-        assertThat(command("application/x-protobuf", "Accept", 3).body()).isEqualTo("3 true");
-        for (String header : List.of("Origin", "Forwarded", "X-Forwarded-For", "via")) {
-            assertThat(command("application/x-protobuf", header, 3).body()).isEqualTo("3 false");
-        }
-    }
-
-    @Test
     void aCommandOfAnotherMethodTypeOrSizeIsRefused() throws Exception {
         assertThat(send("GET", "/admin").statusCode()).isEqualTo(405);
-        assertThat(command("text/plain", "Accept", 3).statusCode()).isEqualTo(415);
-        assertThat(command("application/x-protobuf", "Accept", 64 << 10).body()).isEqualTo("65536 true");
-        assertThat(command("application/x-protobuf", "Accept", 1 << 20).statusCode())
-                .isEqualTo(413);
-        assertThat(command("application/x-protobuf", "Accept", (64 << 10) + 1).statusCode())
+        assertThat(command("text/plain", 3).statusCode()).isEqualTo(415);
+        assertThat(command("application/x-protobuf", 64 << 10).body()).isEqualTo("65536 127.0.0.1");
+        assertThat(command("application/x-protobuf", 1 << 20).statusCode()).isEqualTo(413);
+        assertThat(command("application/x-protobuf", (64 << 10) + 1).statusCode())
                 .isEqualTo(413);
     }
 
-    private HttpResponse<String> command(String type, String header, int bytes)
-            throws IOException, InterruptedException {
+    private HttpResponse<String> command(String type, int bytes) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + "/admin"))
                 .header("Content-Type", type)
-                .header(header, "any")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes]))
                 .timeout(Duration.ofSeconds(10))
                 .build();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class HttpLimitsIT {
     private static final HttpSecurity NO_SECURITY =
-            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off());
+            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off(), List::of);
     private static final HttpLimits SMALL = new HttpLimits(8, 1, 48 << 20, Duration.ofMinutes(5));
     /** More than the kernel buffers for one connection. */
     private static final int LARGE_BYTES = 32 << 20;

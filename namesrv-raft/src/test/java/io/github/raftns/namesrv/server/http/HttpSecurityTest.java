@@ -33,7 +33,7 @@ class HttpSecurityTest {
         assertThat(check("127.0.0.1", false).caller()).isEqualTo("key ops");
         assertThatThrownBy(() -> check(ELSEWHERE, false))
                 .isInstanceOf(RequestFailed.class)
-                .hasMessageContainingAll("an anonymous caller", "a key is accepted only over https");
+                .hasMessageContainingAll("an anonymous caller", "a password is accepted only over https");
     }
 
     private static AccessDecision check(String host, boolean encrypted) throws ConfigFault, UnknownHostException {
@@ -41,10 +41,11 @@ class HttpSecurityTest {
         access.use(AccessPolicyFile.parse(Path.of("policy"), POLICY.getBytes(UTF_8)));
         String password = Base64.getEncoder().encodeToString("ops:secret-of-ops".getBytes(UTF_8));
         HttpHeaders headers = new DefaultHttpHeaders().add("Authorization", "Basic " + password);
-        return new HttpSecurity(ServerTls.disabled(), TlsMode.PERMISSIVE, access)
+        return new HttpSecurity(ServerTls.disabled(), TlsMode.PERMISSIVE, access, List::of)
                 .check(
                         Route.get("/metrics", "metrics", request -> new CompletableFuture<>()),
                         headers,
+                        new byte[0],
                         new HttpSecurity.Client(InetAddress.getByName(host), false, encrypted, List.of()));
     }
 }

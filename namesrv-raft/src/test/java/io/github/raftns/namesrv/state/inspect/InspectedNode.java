@@ -134,9 +134,10 @@ final class InspectedNode {
 
     private <M> M ask(int code, MessageLite request, Parser<M> parser) {
         try {
-            return parser.parseFrom(send(new NativeRequest(code, EncodedBody.owning(request.toByteArray())))
-                    .body()
-                    .buffer());
+            Response response = node.askAsAdmin(new NativeRequest(code, EncodedBody.owning(request.toByteArray())))
+                    .answer();
+            assertThat(response.code()).as(response.remark()).isZero();
+            return parser.parseFrom(response.body().buffer());
         } catch (InvalidProtocolBufferException unreadable) {
             throw new AssertionError(unreadable);
         }
