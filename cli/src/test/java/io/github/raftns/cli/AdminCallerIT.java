@@ -34,6 +34,8 @@ class AdminCallerIT {
 
         assertThat(ns).isEqualTo(new Ns(0, "node 4 votes\n", ""));
         assertThat(cluster.node(3).adminRequests)
+                .allSatisfy(request ->
+                        assertThat(request.getPromoteMember().getNodeId()).isEqualTo("4"))
                 .extracting(AdminRequest::getToken)
                 .containsExactly("", "secret");
     }
@@ -54,6 +56,22 @@ class AdminCallerIT {
         assertThat(cluster.node(1).adminRequests)
                 .extracting(AdminRequest::getToken)
                 .containsExactly("");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admin-token, true", "link/admin-token, false", "id_rsa, false"})
+    void aNodeCannotMakeNsSignWithAnotherFileThanItsToken(String name, boolean signs) throws IOException {
+        Path secret = Files.writeString(directory.resolve("id_rsa"), "secret");
+        Files.copy(secret, directory.resolve("admin-token"));
+        Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("link")).resolve("admin-token"), secret);
+        FakeNode node = cluster.node(1);
+        node.tokenFile = directory.resolve(name).toString();
+
+        Ns.ask(List.of(node), "member", "list");
+
+        assertThat(node.adminRequests).isNotEmpty();
+        assertThat(node.gotTokenSignature).isEqualTo(signs);
     }
 
     @Test
@@ -131,11 +149,13 @@ class AdminCallerIT {
     }
 
     @Test
-    void aPortThatClosesWithoutAnAnswerIsReportedBeforeTheDeadline() {
+    void aPortThatClosesWithoutAnAnswerIsReportedBeforeTheDeadline() throws IOException {
+        Path token = Files.writeString(directory.resolve("token"), "secret"); // or ns would first ask for it
         FakeNode node = cluster.node(1);
         node.admin = request -> node.exit();
 
-        assertThat(Ns.ask(List.of(node), "upgrade", "status", "--wait", "1ms").err())
+        assertThat(Ns.ask(List.of(node), "upgrade", "status", "--wait", "1ms", "--token-file=" + token)
+                        .err())
                 .containsSubsequence("not its Raft port", "still trying\n", "not finished within");
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.cli;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.codec.KvTableBody;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
@@ -124,6 +125,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     /** Unless it is null, this is the answer to all but a request for the status. */
     volatile Response error;
 
+    volatile String tokenFile = "";
+    volatile boolean gotTokenSignature;
     volatile boolean silent;
     volatile boolean broken;
     /** Its access policy refuses every request. */
@@ -229,6 +232,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     }
 
     private Response answer(Call call) {
+        if (call.asSent().extFields().containsKey(AdminToken.FIELD)) {
+            gotTokenSignature = true;
+        }
         if (error != null && call.header().code() != RequestCode.NODE_STATUS) {
             return error;
         }
@@ -242,6 +248,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                 case RequestCode.ADMINISTER_CLUSTER -> administer(AdminRequest.parseFrom(body(call)));
                 case RequestCode.DIGEST_AT ->
                     ok(digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
+                case RequestCode.FIND_TOKEN -> Response.ok(EncodedBody.utf8(tokenFile));
                 case RequestCode.BROKER_TABLE -> ok(brokers);
                 case RequestCode.LIST_CLIENTS ->
                     clients == null

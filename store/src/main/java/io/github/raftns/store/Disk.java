@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class Disk {
     private static final int RIGHTS_OF_OTHERS = 0b111;
-    private static final int PASSES_GROUP_ON = 1 << 10;
+    private static final int SETGID = 1 << 10;
     private static final String MODE = "unix:mode";
 
     // The group keeps what the umask allows, since Kubernetes gives volumes to a group.
@@ -90,7 +90,7 @@ public final class Disk {
                 Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS);
             } catch (FileSystemException refused) {
                 // The systemd unit forbids every mode that has this bit (RestrictSUIDSGID).
-                Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS & ~PASSES_GROUP_ON);
+                Files.setAttribute(path, MODE, mode & ~RIGHTS_OF_OTHERS & ~SETGID);
             }
         }
     }

@@ -112,9 +112,7 @@ final class MixedReleasesE2E {
     }
 
     private void upgrade(RaftnsNode node) throws InterruptedException {
-        node.process().terminate(WAIT_LIMIT);
-        node.process().useClassPath(TestJvm.classPath());
-        node.process().restart();
+        node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
         Lifecycle.awaitVoters(cluster);
         awaitEqualRoutes(Set.of());
     }

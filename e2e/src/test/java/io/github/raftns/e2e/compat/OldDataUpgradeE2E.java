@@ -87,7 +87,7 @@ final class OldDataUpgradeE2E {
         RaftnsNode leader = cluster.awaitLeader(WAIT_LIMIT);
         List<RaftnsNode> followers = cluster.without(leader).nodes();
         startAndAwaitTheAdvice(followers.getFirst(), leader, level);
-        restart(followers.getFirst(), formerRelease());
+        followers.getFirst().process().restartWith(formerRelease(), WAIT_LIMIT);
         assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(level);
 
         for (RaftnsNode follower : followers) {
@@ -103,7 +103,7 @@ final class OldDataUpgradeE2E {
 
     private static void startAndAwaitTheAdvice(RaftnsNode node, RaftnsNode leader, int level)
             throws InterruptedException {
-        restart(node, TestJvm.classPath());
+        node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
         await().atMost(WAIT_LIMIT)
                 .untilAsserted(() -> assertThat(node.readiness())
                         .contains(
@@ -120,19 +120,13 @@ final class OldDataUpgradeE2E {
 
     private void upgradeAll() throws InterruptedException {
         for (RaftnsNode node : cluster.nodes()) {
-            restart(node, TestJvm.classPath());
+            node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
             assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(Membership.LOWEST_FEATURE_LEVEL);
         }
         Lifecycle.verifyDeep(lab, cluster);
         assertThat(cluster.nodes())
                 .flatMap(Lifecycle::setAside)
                 .allMatch(folder -> folder.getFileName().toString().endsWith("format-1"));
-    }
-
-    private static void restart(RaftnsNode node, String classPath) throws InterruptedException {
-        node.process().terminate(WAIT_LIMIT);
-        node.process().useClassPath(classPath);
-        node.process().restart();
     }
 
     private static String formerRelease() throws InterruptedException {

@@ -124,7 +124,7 @@ final class RollingUpgradeE2E {
             await("a snapshot of node " + node.id())
                     .atMost(WAIT_LIMIT)
                     .until(() -> node.meters().snapshotIndex() > 0);
-            restart(node, classPath);
+            node.process().restartWith(classPath, WAIT_LIMIT);
             Lifecycle.awaitVoters(cluster);
             if (node != last) {
                 assertThat(releases()).hasSize(2);
@@ -147,19 +147,13 @@ final class RollingUpgradeE2E {
         if (isNew) {
             await().atMost(WAIT_LIMIT)
                     .untilAsserted(() -> assertThat(node.readiness()).contains("heal under 0.7.0"));
-            restart(node, FORMER.nodeClassPath());
+            node.process().restartWith(FORMER.nodeClassPath(), WAIT_LIMIT);
         }
         Lifecycle.awaitVoters(cluster);
         if (isNew) {
-            restart(node, classPath);
+            node.process().restartWith(classPath, WAIT_LIMIT);
             Lifecycle.awaitVoters(cluster);
         }
-    }
-
-    private static void restart(RaftnsNode node, String classPath) throws InterruptedException {
-        node.process().terminate(WAIT_LIMIT);
-        node.process().useClassPath(classPath);
-        node.process().restart();
     }
 
     /** After finalizing, an empty node of the former release is a stranger, and one with the key heals. */
@@ -182,7 +176,7 @@ final class RollingUpgradeE2E {
                         .anyMatch(event -> event.line().contains("this server requires TLS")));
         assertThat(node.isReady()).isFalse();
 
-        restart(node, TestJvm.classPath());
+        node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
         Lifecycle.awaitVoters(cluster);
         awaitTraffic();
     }

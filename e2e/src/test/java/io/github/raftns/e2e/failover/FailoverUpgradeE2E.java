@@ -61,9 +61,7 @@ final class FailoverUpgradeE2E {
     /** The restart of a node must cause no election. */
     private static void upgrade(GroupTraffic traffic, RaftnsNode node) throws InterruptedException {
         int epoch = traffic.group().awaitInSync().getMasterEpoch();
-        node.process().terminate(WAIT_LIMIT);
-        node.process().useClassPath(TestJvm.classPath());
-        node.process().restart();
+        node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
         Lifecycle.awaitVoters(traffic.cluster());
         traffic.awaitSends();
 

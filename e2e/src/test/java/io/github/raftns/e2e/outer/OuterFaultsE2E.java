@@ -186,9 +186,7 @@ final class OuterFaultsE2E {
     }
 
     private void upgrade(RaftnsNode node) throws InterruptedException {
-        node.process().terminate(AgentScenario.TIMEOUT);
-        node.process().useClassPath(TestJvm.classPath());
-        node.process().restart();
+        node.process().restartWith(TestJvm.classPath(), AgentScenario.TIMEOUT);
         Lifecycle.awaitVoters(cluster);
     }
 

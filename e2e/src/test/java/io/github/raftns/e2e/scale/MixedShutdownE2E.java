@@ -61,9 +61,7 @@ final class MixedShutdownE2E {
         try (Lab lab = Lab.open("mixed-shutdown")) {
             RaftnsCluster cluster = start(lab);
             RaftnsNode former = cluster.nodes().get(0);
-            former.process().terminate(WAIT_LIMIT);
-            former.process().useClassPath(formerClasses);
-            former.process().restart();
+            former.process().restartWith(formerClasses, WAIT_LIMIT);
             cluster.awaitReady(WAIT_LIMIT);
             cluster.makeLeader(cluster.nodes().get(leader), WAIT_LIMIT);
 

@@ -127,9 +127,7 @@ final class ThinLinksE2E {
         start(LINK.withMegabitsPerSecond(10));
         RaftnsNode current = cluster.nodes().get(0);
         for (RaftnsNode node : cluster.without(current).nodes()) {
-            node.process().terminate(WAIT_LIMIT);
-            node.process().useClassPath(former);
-            node.process().restart();
+            node.process().restartWith(former, WAIT_LIMIT);
             cluster.awaitReady(WAIT_LIMIT);
         }
         cluster.makeLeader(current, WAIT_LIMIT);

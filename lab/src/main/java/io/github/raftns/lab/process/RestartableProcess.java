@@ -53,6 +53,13 @@ public final class RestartableProcess {
         current = launch();
     }
 
+    /** Ends it in order, and launches it with another class path. Does not wait until it is ready. */
+    public void restartWith(String classPath, Duration timeout) throws InterruptedException {
+        terminate(timeout);
+        useClassPath(classPath);
+        restart();
+    }
+
     /** Uses another class path from the next launch on. */
     public void useClassPath(String classPath) {
         program = program.withClassPath(classPath);

@@ -257,7 +257,8 @@ public final class NameServerNode implements AutoCloseable {
 
     private CompletionStage<AdminReply> administer(AdminRequest request) {
         Optional<String> obstacle = switch (request.getCommandCase()) {
-            case ADD_MEMBER -> security().whyAlone().map(why -> "no other node could join, because " + why);
+            case ADD_MEMBER ->
+                security().whyPeersAreImpossible().map(why -> "no other node could join, because " + why);
             case FINALIZE_UPGRADE ->
                 security().upgradeObstacles().stream()
                         .findFirst()
@@ -402,7 +403,7 @@ public final class NameServerNode implements AutoCloseable {
     private final class Host implements NodeHost {
         @Override
         public RaftRuntime start(DiskState disk) throws CannotRun {
-            Optional<String> alone = security().whyAlone();
+            Optional<String> alone = security().whyPeersAreImpossible();
             if (alone.isPresent() && disk.membership().members().size() > 1) {
                 throw new CannotRun("the cluster has other members, but " + alone.get());
             }

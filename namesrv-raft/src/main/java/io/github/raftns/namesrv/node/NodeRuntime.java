@@ -15,7 +15,6 @@ import io.github.raftns.namesrv.server.console.MemberRequests;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.MembershipText;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
@@ -27,7 +26,6 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.RpcServer;
-import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreSnapshot;
 import java.time.Duration;
@@ -64,7 +62,7 @@ final class NodeRuntime implements RaftRuntime {
     private final Console.Serving console;
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
     private volatile boolean watched;
-    private boolean wasUnfinalized; // owned by the lifecycle's thread
+
     private volatile boolean stopped;
 
     /**
@@ -265,21 +263,6 @@ final class NodeRuntime implements RaftRuntime {
     @Override
     public void update(LifecycleStatus status) {
         parts.memberState.update(status);
-        snapshotAfterFinalizing();
-    }
-
-    /** Without this, a node that heals would begin with a state in which its Raft port is open. */
-    private void snapshotAfterFinalizing() {
-        Membership now = parts.members.membership();
-        if (wasUnfinalized && now.requiresTls()) {
-            var _ = parts.replication.snapshotNow().exceptionally(failure -> {
-                LOG.warn(
-                        "no snapshot was taken after finalizing: {}",
-                        Futures.cause(failure).getMessage());
-                return null;
-            });
-        }
-        wasUnfinalized = !now.equals(Membership.NONE) && !now.requiresTls();
     }
 
     @Override

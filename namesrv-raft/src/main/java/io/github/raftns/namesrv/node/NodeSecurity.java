@@ -139,8 +139,7 @@ final class NodeSecurity {
         keys.writeToken(upgrade.get() != UpgradeState.FINALIZED, true);
     }
 
-    /** Returns why this node cannot have peers, if it cannot. */
-    Optional<String> whyAlone() {
+    Optional<String> whyPeersAreImpossible() {
         return raft.hasCertificate() ? Optional.empty() : Optional.of(keys.howToGetKey());
     }
 

@@ -107,6 +107,7 @@ public final class RaftReplication implements AutoCloseable {
     private final LiveNode live;
     private final AppliedIndexes indexes;
     private final CommitNotifier commits;
+    private final Supplier<Membership> membership;
     private final LogProposer proposer;
     private final Proposer timedProposer;
     private final RaftReadBarrier barrier;
@@ -144,6 +145,7 @@ public final class RaftReplication implements AutoCloseable {
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
         this.commits = new CommitNotifier(indexes::applied, commitWorker);
+        this.membership = membership;
         this.proposer = new LogProposer(live, config, membership, timers, completion, this::leaderHint);
         this.timedProposer = new TimedProposer(proposer, commitDurations, clock);
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
@@ -252,6 +254,8 @@ public final class RaftReplication implements AutoCloseable {
                 indexes::applied,
                 loop::appliedBytes,
                 snapshots::latest,
+                // A node that healed from a snapshot of before finalizing could accept plain peers.
+                () -> membership.get().requiresTls() && !snapshots.latestRequiresTls(),
                 this::snapshotNow,
                 config.limits().replayEntriesMax());
         toClose.push(replay.watch(timers)::cancel);

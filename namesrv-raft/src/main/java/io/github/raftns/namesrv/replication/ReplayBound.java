@@ -4,6 +4,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -11,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Triggers a snapshot when many entries or bytes have been applied since the last one. At a restart JRaft reads and
- * verifies all of them, which can take minutes although none is applied again.
+ * verifies all of them, which can take minutes although none is applied again. It also replaces a snapshot that is
+ * outdated for another reason.
  *
  * <p>The timer thread polls and owns the state, except that the end of a snapshot clears a flag.
  */
@@ -24,6 +26,7 @@ final class ReplayBound {
     private final Supplier<LogIndex> applied;
     private final LongSupplier appliedBytes;
     private final Supplier<LogIndex> snapshot;
+    private final BooleanSupplier isOutdated;
     private final Supplier<CompletionStage<Void>> take;
     private final int entriesMax;
     private volatile boolean taking;
@@ -33,18 +36,21 @@ final class ReplayBound {
     /**
      * @param appliedBytes gives the size of all entries applied since the node started
      * @param snapshot gives the index of the last snapshot
+     * @param isOutdated says whether the last snapshot must be replaced, however few entries follow it
      * @param take takes a new snapshot
      */
     ReplayBound(
             Supplier<LogIndex> applied,
             LongSupplier appliedBytes,
             Supplier<LogIndex> snapshot,
+            BooleanSupplier isOutdated,
             Supplier<CompletionStage<Void>> take,
             int entriesMax) {
         this.applied = applied;
         this.appliedBytes = appliedBytes;
         this.snapshot = snapshot;
         this.seenSnapshot = snapshot.get();
+        this.isOutdated = isOutdated;
         this.take = take;
         this.entriesMax = entriesMax;
     }
@@ -60,7 +66,8 @@ final class ReplayBound {
             bytesAtSnapshot = appliedBytes.getAsLong();
         }
         long entries = applied.get().value() - latest.value();
-        if (taking || (entries < entriesMax && appliedBytes.getAsLong() - bytesAtSnapshot < BYTES_MAX)) {
+        boolean isReplayLong = entries >= entriesMax || appliedBytes.getAsLong() - bytesAtSnapshot >= BYTES_MAX;
+        if (taking || !(isReplayLong || isOutdated.getAsBoolean())) {
             return;
         }
         taking = true;

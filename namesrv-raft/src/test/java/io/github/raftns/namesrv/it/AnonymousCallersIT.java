@@ -131,6 +131,22 @@ class AnonymousCallersIT {
         assertThat(result.output()).contains("voter");
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, true", CALLER + ", false"})
+    void onlyACallerOnTheNodesHostLearnsWhereTheTokenLies(String source, boolean learns) throws IOException {
+        try (Socket remoting = connect(source, cluster.member(1).remoting());
+                Socket http = connect(source, cluster.files().http(1))) {
+            RawFrame question = RawFrame.json("{\"code\":" + RequestCode.FIND_TOKEN + "}", new byte[0]);
+            http.getOutputStream().write("GET /admin/token-file HTTP/1.1\r\nConnection: close\r\n\r\n".getBytes(UTF_8));
+            String path = learns ? cluster.tokenFile(1).toString() : "";
+
+            assertThat(RawPeer.wrap(remoting).ask(question).bodyText()).isEqualTo(path);
+            assertThat(new String(http.getInputStream().readAllBytes(), UTF_8))
+                    .startsWith("HTTP/1.1 200")
+                    .endsWith("\r\n\r\n" + path);
+        }
+    }
+
     @Test
     void aSignatureOfTheTokenCountsOnlyForItsOwnRequestAndTime() throws IOException {
         int code = RequestCode.ADMINISTER_CLUSTER;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that only the holders of the cluster key speak Raft, and that one admin token works at all nodes. */
+/** Checks that only the holders of the cluster key join the cluster, and that one admin token works at all nodes. */
 @Timeout(300)
 class ClusterKeyIT {
     private static final String ANOTHER_KEY = "it has another cluster key";
@@ -104,6 +104,9 @@ class ClusterKeyIT {
             assertThat(operator.fail("member", "add", "9=127.0.0.1:1:2")).contains("no cluster key", "ns keygen");
 
             operator.run("keygen", key().toString());
+            String written = Files.readString(key());
+            assertThat(operator.fail("keygen", key().toString())).contains("exists; name another file");
+            assertThat(key()).hasContent(written);
             TestNodes.reloadFiles(cluster.node(1));
             operator.add();
             cluster.healAndVerify();
@@ -181,6 +184,7 @@ class ClusterKeyIT {
             PrivateFiles.replace(own, Files.readString(key()));
             operator.run("status", "--nodes-only", "--wait", "30s");
             assertThat(operator.fail("status")).contains("any host can join", "ns upgrade finalize");
+            assertThat(cluster.counter(1, "raftns_raft_port_open")).isOne();
             Set<String> snapshots = cluster.snapshots(cluster.leader());
             try (Socket stranger = RaftPortClient.connect(cluster, 1, SocketFactory.getDefault())) {
                 assertThat(answers(stranger)).isTrue();
@@ -194,9 +198,46 @@ class ClusterKeyIT {
             }
             assertThat(answersPlain(cluster, 1)).isFalse();
             assertThat(answersPlain(cluster, 2)).isFalse();
+            assertThat(cluster.counter(1, "raftns_raft_port_open")).isZero();
             Cluster.await(Cluster.WAIT_LIMIT)
                     .alias("a snapshot at the new level, from which a node would heal")
                     .until(() -> !cluster.snapshots(cluster.leader()).equals(snapshots));
+        }
+    }
+
+    @Test
+    void aNodeThatRestartsWithASnapshotFromBeforeFinalizingReplacesIt() throws Exception {
+        try (Cluster cluster = startUnfinalized(1)) {
+            upgrade(cluster);
+            Set<String> before = cluster.snapshots(1);
+            Path snapshots = cluster.dataDirectory(1).resolve("raft/snapshot");
+            Path copy = directory.resolve("snapshots");
+            assertThat(new ProcessBuilder("cp", "-a", snapshots.toString(), copy.toString())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            new Operator(cluster).run("upgrade", "finalize");
+            cluster.stop(1);
+            Files.move(snapshots, directory.resolve("newer"));
+            Files.move(copy, snapshots);
+
+            cluster.start(1);
+
+            Cluster.await(Cluster.WAIT_LIMIT).until(() -> !cluster.snapshots(1).equals(before));
+        }
+    }
+
+    @Test
+    void aTokenThatCannotBeWrittenIsAWarning() throws Exception {
+        try (Cluster cluster = Cluster.start(directory, 1, Map.of())) {
+            Files.delete(cluster.tokenFile(1));
+            Files.createDirectories(cluster.tokenFile(1).resolve("obstacle"));
+
+            PrivateFiles.replace(key(), ClusterKey.generate());
+            TestNodes.reloadFiles(cluster.node(1));
+
+            assertThat(cluster.status(1).getWarningsList())
+                    .anyMatch(line -> line.startsWith(cluster.tokenFile(1) + " cannot be written"));
         }
     }
 

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ReplayBoundTest {
@@ -16,7 +17,8 @@ class ReplayBoundTest {
 
     @Test
     void aFewLargeEntriesTriggerASnapshotAndAreCountedOnce() {
-        new ReplayBound(() -> new LogIndex(index), () -> bytes, () -> snapshot, this::take, 1_000).watch(timers);
+        new ReplayBound(() -> new LogIndex(index), () -> bytes, () -> snapshot, () -> false, this::take, 1_000)
+                .watch(timers);
 
         apply(ReplayBound.BYTES_MAX - 1);
         assertThat(snapshot).isEqualTo(LogIndex.NONE);
@@ -26,6 +28,27 @@ class ReplayBoundTest {
         assertThat(snapshot).isEqualTo(new LogIndex(2));
         apply(1);
         assertThat(snapshot).isEqualTo(new LogIndex(4));
+    }
+
+    @Test
+    void anOutdatedSnapshotIsTriedAgainUntilItIsReplaced() {
+        AtomicInteger tries = new AtomicInteger();
+        index = 1;
+        new ReplayBound(
+                        () -> new LogIndex(index),
+                        () -> bytes,
+                        () -> snapshot,
+                        () -> snapshot.equals(LogIndex.NONE),
+                        () -> tries.incrementAndGet() < 3
+                                ? CompletableFuture.failedFuture(new SnapshotNotTaken("busy"))
+                                : take(),
+                        1_000)
+                .watch(timers);
+
+        timers.advance(Duration.ofMinutes(1));
+
+        assertThat(snapshot).isEqualTo(new LogIndex(1));
+        assertThat(tries).hasValue(3);
     }
 
     private void apply(long entryBytes) {

@@ -45,7 +45,7 @@ public record AdminToken(String secret) {
      * Returns whether a node of 0.7.0 may have made this token. Such a node checks no signature. Any other token is
      * never sent, or a server could get it by claiming to be such a node.
      */
-    public boolean maySendItself() {
+    public boolean isFromFormerRelease() {
         return !secret.startsWith(PREFIX);
     }
 

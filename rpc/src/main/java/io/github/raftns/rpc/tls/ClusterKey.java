@@ -57,7 +57,7 @@ public final class ClusterKey {
     static ClusterKey parse(TlsFiles file, ByteBuffer content) throws TlsFault {
         List<X509Certificate> certificates = List.of(Pem.certificates(file.chain(), content));
         PrivateKey key = PrivateKeys.read(file, content, certificates.getFirst().getPublicKey());
-        return new ClusterKey(certificates, key, Pem.contents(file.key(), content, "PRIVATE KEY"));
+        return new ClusterKey(certificates, key, Pem.privateKeys(file.key(), content));
     }
 
     /**

@@ -23,17 +23,17 @@ final class Pem {
                 + "-----\n";
     }
 
-    /** Returns the decoded content of each block whose label ends with the given text. */
-    static List<byte[]> contents(NamedFile file, ByteBuffer pem, String label) throws TlsFault {
+    /** Returns the decoded content of each private key. */
+    static List<byte[]> privateKeys(NamedFile file, ByteBuffer pem) throws TlsFault {
         try {
-            return Pattern.compile("-----BEGIN [A-Z ]*" + label + "-----([^-]*)-----END ")
+            return Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]*)-----END ")
                     .matcher(text(pem))
                     .results()
                     .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
                     .filter(content -> content.length > 0)
                     .toList();
         } catch (IllegalArgumentException damaged) {
-            throw new TlsFault(file + ": has a block " + label + " that is not Base64; copy the file again", damaged);
+            throw new TlsFault(file + ": has a private key that is not Base64; copy the file again", damaged);
         }
     }
 

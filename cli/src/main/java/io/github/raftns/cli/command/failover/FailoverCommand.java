@@ -56,10 +56,14 @@ public final class FailoverCommand {
 
         abstract void run(FailoverCaller caller) throws CliFailure;
 
+        boolean needsToken() {
+            return true;
+        }
+
         @Override
         public Integer call() throws CliFailure {
             try (Nodes nodes = parent.ns.connect()) {
-                if (!(this instanceof Status)) {
+                if (needsToken()) {
                     parent.ns.signWithTokenIfPossible(nodes);
                 }
                 FailoverCaller caller = new FailoverCaller(parent.ns, nodes);
@@ -82,6 +86,11 @@ public final class FailoverCommand {
 
         @Mixin
         private BrokerFilter broker;
+
+        @Override
+        boolean needsToken() {
+            return false;
+        }
 
         @Override
         void run(FailoverCaller caller) throws CliFailure {

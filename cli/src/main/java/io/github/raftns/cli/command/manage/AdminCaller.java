@@ -168,7 +168,7 @@ final class AdminCaller implements AutoCloseable {
         AdminReply reply = transport.send(address, request);
         if (reply.getResult() == AdminResult.NOT_AUTHORIZED
                 && !reply.getChecksSignature()
-                && givenToken.filter(AdminToken::maySendItself).isPresent()) {
+                && givenToken.filter(AdminToken::isFromFormerRelease).isPresent()) {
             withoutSignatures.add(address);
             return sendTo(address, request, transport);
         }

@@ -62,6 +62,20 @@ public final class ReplicatedState implements AutoCloseable {
         directory.current().checkpoint(target);
     }
 
+    /** Returns whether the state's feature level closes the Raft port. */
+    boolean requiresTls() {
+        try (StoreSnapshot rows = snapshot()) {
+            return StateRows.membership(rows).requiresTls();
+        }
+    }
+
+    /** Returns the same for a checkpoint. */
+    boolean requiresTls(Path checkpoint) {
+        try (KeyValueStore rows = opener.openReadOnly(checkpoint)) {
+            return StateRows.membership(rows).requiresTls();
+        }
+    }
+
     /** Checks a checkpoint's rows against the digest, so that no manifest is written for damaged files. Any thread. */
     void verify(Path checkpoint, AppliedPoint point) throws DamagedCheckpoint {
         try (KeyValueStore rows = opener.openReadOnly(checkpoint)) {

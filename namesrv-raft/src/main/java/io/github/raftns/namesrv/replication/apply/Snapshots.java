@@ -37,6 +37,7 @@ public final class Snapshots {
     private final Executor worker;
     private final MonotonicClock clock;
     private volatile LogIndex latest = LogIndex.NONE;
+    private volatile boolean latestRequiresTls;
     private volatile TakenSnapshot taken = TakenSnapshot.NONE;
 
     public Snapshots(ReplicatedState state, HistoryCheck history, Executor worker, MonotonicClock clock) {
@@ -63,7 +64,14 @@ public final class Snapshots {
         long begun = clock.nanoTime();
         try {
             state.checkpoint(checkpoint);
-            worker.execute(() -> done.run(seal(writer, checkpoint, point, begun, faults)));
+            boolean requiresTls = state.requiresTls();
+            worker.execute(() -> {
+                Status sealed = seal(writer, checkpoint, point, begun, faults);
+                if (sealed.isOk()) {
+                    latestRequiresTls = requiresTls;
+                }
+                done.run(sealed);
+            });
         } catch (StoreFault fault) {
             done.run(failed(fault, faults));
         } catch (RejectedExecutionException closing) {
@@ -74,6 +82,11 @@ public final class Snapshots {
     /** Returns the index of the last snapshot that was taken or loaded, or {@code NONE}. Any thread may call. */
     public LogIndex latest() {
         return latest;
+    }
+
+    /** Returns whether the feature level in the last snapshot closes the Raft port. Any thread may call. */
+    public boolean latestRequiresTls() {
+        return latestRequiresTls;
     }
 
     /** Returns the last snapshot that this node took. Any thread may call. */
@@ -128,19 +141,21 @@ public final class Snapshots {
         AppliedPoint point = state.applied();
         LogIndex index = new LogIndex(manifest.index());
         latest = index;
+
         if (index.equals(point.index())) {
             history.confirm(index, new Term(manifest.term()));
             if (!manifest.digest().equals(point.digest().toString())) {
                 throw new StateFault("the state at " + point + " and the snapshot with digest " + manifest.digest()
                         + " come from the same entries and differ");
             }
-            return false;
         }
-        if (index.compareTo(point.index()) < 0) {
+        if (index.compareTo(point.index()) <= 0) {
+            latestRequiresTls = state.requiresTls() && state.requiresTls(checkpoint);
             return false; // replay continues from the snapshot and reaches the state's last entry
         }
         VerifiedCheckpoint verified = CheckpointVerifier.verify(checkpoint);
         state.replaceWith(verified);
+        latestRequiresTls = state.requiresTls();
         history.advanceTo(state.applied());
         LOG.info("the state went from {} to the snapshot at {}", point, state.applied());
         return true;

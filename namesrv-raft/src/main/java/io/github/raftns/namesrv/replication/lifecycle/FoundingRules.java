@@ -33,7 +33,7 @@ final class FoundingRules {
     private final BackupSource backups;
     private final Supplier<UUID> ids;
     private final MonotonicClock clock;
-    private final BooleanSupplier isRefusedByPeer;
+    private final BooleanSupplier hasFailedHandshakes;
     private OptionalLong listeningSinceNanos = OptionalLong.empty();
     private Optional<BackupSummary> backup = Optional.empty();
 
@@ -42,8 +42,8 @@ final class FoundingRules {
             BackupSource backups,
             Supplier<UUID> ids,
             MonotonicClock clock,
-            BooleanSupplier isRefusedByPeer) {
-        this.isRefusedByPeer = isRefusedByPeer;
+            BooleanSupplier hasFailedHandshakes) {
+        this.hasFailedHandshakes = hasFailedHandshakes;
         this.settings = settings;
         this.backups = backups;
         this.ids = ids;
@@ -81,7 +81,7 @@ final class FoundingRules {
                 restores
                         ? "a restore needs every node in raft.peers"
                         : "a first start needs " + (byMajority ? "a majority of" : "every node in") + " raft.peers");
-        if (step instanceof Step.Found && isRefusedByPeer.getAsBoolean()) {
+        if (step instanceof Step.Found && hasFailedHandshakes.getAsBoolean()) {
             return new Step.Wait(
                     "no cluster is founded beside a node that fails the TLS handshake, since that may hold the data of one");
         }
@@ -206,15 +206,16 @@ final class FoundingRules {
         NodeReport self = reports.self();
         History history = History.first(historyId);
         Founding.Source source = Founding.Source.NOTHING;
-        int level = levelOfFirstStart(reports, members);
+        int level = self.foundingLevel();
         if (self.is(DiskState.Condition.FORMAT_ONE)) {
             history = self.disk().history().orElseThrow().successor(historyId);
             source = Founding.Source.OWN_DIRECTORY;
-            level = self.foundingLevel();
         } else if (backup.isPresent()) {
             history = History.restored(historyId, backup.get().historyId());
             source = Founding.Source.BACKUP;
-            level = backup.get().featureLevel();
+            level = Math.max(level, backup.get().featureLevel());
+        } else {
+            level = Math.max(level, levelOfFirstStart(reports, members));
         }
         return new Founding(
                 self.clusterId().orElseGet(ids),
@@ -223,7 +224,7 @@ final class FoundingRules {
                 members.stream()
                         .map(member -> ClusterMember.expected(member, MemberRole.VOTER))
                         .toList(),
-                Math.max(level, self.foundingLevel()),
+                level,
                 members.size() == 1);
     }
 

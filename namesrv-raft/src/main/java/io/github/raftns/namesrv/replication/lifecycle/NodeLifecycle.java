@@ -92,7 +92,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         this.idle = new IdleRounds(ports.clock());
         this.collector = new ReportCollector(settings, ports.calls());
         this.founding = new FoundingRules(
-                settings, ports.backups(), ports.ids(), ports.clock(), ports.calls()::isRefusedByPeer);
+                settings, ports.backups(), ports.ids(), ports.clock(), ports.calls()::hasFailedHandshakes);
         this.rules = new LifecycleRules(founding);
         this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
         this.links = new PeerLinks(settings.electionTimeout(), ports.clock());

@@ -18,7 +18,7 @@ public interface PeerCalls {
     CompletionStage<Optional<AdminReply>> administer(HostPort address, AdminRequest request);
 
     /** Returns whether a node that gave no answer is running, but has failed the TLS handshake. */
-    default boolean isRefusedByPeer() {
+    default boolean hasFailedHandshakes() {
         return false;
     }
 }

@@ -92,8 +92,8 @@ final class LifecycleClient implements PeerCalls, AutoCloseable {
     }
 
     @Override
-    public boolean isRefusedByPeer() {
-        return !tls.failedDials.isEmpty();
+    public boolean hasFailedHandshakes() {
+        return !tls.failedHandshakes.isEmpty();
     }
 
     private <T> CompletionStage<Optional<T>> call(

@@ -68,7 +68,7 @@ final class PeerConnection extends ChannelDuplexHandler {
         context.connect(remote, local, promise).addListener(done -> {
             if (!done.isSuccess()) {
                 tls.dialPlain.remove(dialled);
-                tls.failedDials.remove(dialled);
+                tls.failedHandshakes.remove(dialled);
             }
         });
     }
@@ -98,7 +98,7 @@ final class PeerConnection extends ChannelDuplexHandler {
             }
             whyUntrusted().ifPresent(this::refuse); // a handshake that resumes a session verifies no certificate
             if (dialled != null && encryption != null && !refused) {
-                tls.failedDials.remove(dialled);
+                tls.failedHandshakes.remove(dialled);
             }
         }
         if (refused) {
@@ -159,7 +159,7 @@ final class PeerConnection extends ChannelDuplexHandler {
         if (dialled != null && encryption == null) {
             tls.dialPlain.remove(dialled);
         } else if (dialled != null && !hasRead && !givenUp) {
-            tls.failedDials.add(dialled, certificateProblem.map(Printable::of));
+            tls.failedHandshakes.add(dialled, certificateProblem.map(Printable::of));
             if (tls.acceptsPlain()) {
                 tls.dialPlain.add(dialled);
             }

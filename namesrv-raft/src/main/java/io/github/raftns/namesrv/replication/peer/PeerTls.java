@@ -37,7 +37,7 @@ public final class PeerTls {
 
     final ServerTls certificates;
     final Refusals refusals;
-    final FailedDials failedDials;
+    final FailedHandshakes failedHandshakes;
     final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
     final Set<InetSocketAddress> dialPlain = ConcurrentHashMap.newKeySet();
     private final Supplier<PlainPeers> plainPeers;
@@ -47,10 +47,10 @@ public final class PeerTls {
         this.certificates = certificates;
         this.plainPeers = plainPeers;
         this.refusals = refusals;
-        failedDials = new FailedDials(clock, dialPlain::contains);
+        failedHandshakes = new FailedHandshakes(clock, dialPlain::contains);
     }
 
-    /** Returns the state of a peer that speaks no TLS, for a test of the protocol above it. */
+    /** Returns an instance that neither speaks nor demands TLS. Only tests and benchmarks use it. */
     public static PeerTls disabled() {
         return new PeerTls(ServerTls.disabled(), () -> PlainPeers.ACCEPTED, (host, dialled, reason) -> {}, () -> 0);
     }
@@ -84,12 +84,12 @@ public final class PeerTls {
 
     /** Returns a line for each peer with which this node cannot agree on a certificate. */
     public List<String> certificateProblems() {
-        return failedDials.overCertificates();
+        return failedHandshakes.overCertificates();
     }
 
     /** Returns a line for each peer that this node cannot talk to because it speaks no TLS. */
     public List<String> peersWithoutTls() {
-        return acceptsPlain() ? List.of() : failedDials.withoutTls();
+        return acceptsPlain() ? List.of() : failedHandshakes.withoutTls();
     }
 
     /** Closes the connections that would be refused now. */

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.RecoverCluster;
@@ -77,6 +78,14 @@ class RecoveryPlannerTest {
         assertThat(stopped.lastLog()).isEqualTo(running.lastLog());
         assertThat(((RecoveryPlanner.Confirmed) plan(reports, CONFIRM, "n3")).source())
                 .isEqualTo(stopped);
+    }
+
+    @Test
+    void aSurvivorOfTheFormerReleaseMustBeUpgradedFirst() {
+        MemberReports reports =
+                follower(1).supporting(Membership.TLS_FEATURE_LEVEL).hearing(empty(2));
+
+        assertRefused(reply(reports, CONFIRM, "n3"), "the nodes [n2] run a release that cannot join");
     }
 
     @Test

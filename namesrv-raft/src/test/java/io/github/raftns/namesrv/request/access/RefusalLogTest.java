@@ -43,7 +43,7 @@ class RefusalLogTest {
         refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "no role");
         refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "wrong secret");
 
-        assertThat(refusals.recent()).hasSize(2).last().asString().contains("wrong secret");
+        assertThat(refusals.recent()).hasSize(2).last().asString().endsWith("wrong secret (in the last two minutes)");
     }
 
     @Test

@@ -25,7 +25,7 @@ class TokenFileTest {
         List<AdminToken> accepted = start(List.of(), false);
 
         assertThat(accepted).containsExactly(stored());
-        assertThat(stored().maySendItself()).isFalse();
+        assertThat(stored().isFromFormerRelease()).isFalse();
         assertThat(start(List.of(), false)).isEqualTo(accepted);
         assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Remembers the peers that accept this node's connections but then fail its TLS handshakes, and why. Thread-safe. */
-final class FailedDials {
+final class FailedHandshakes {
     /** A node dials a peer that it needs far more often than this. */
     private static final Duration KEPT_FOR = Duration.ofSeconds(10);
 
@@ -27,7 +27,7 @@ final class FailedDials {
     private final Predicate<InetSocketAddress> isDialledPlain;
 
     /** @param isDialledPlain no handshake with such a peer is tried, so its last failure is kept */
-    FailedDials(MonotonicClock clock, Predicate<InetSocketAddress> isDialledPlain) {
+    FailedHandshakes(MonotonicClock clock, Predicate<InetSocketAddress> isDialledPlain) {
         this.clock = clock;
         this.isDialledPlain = isDialledPlain;
     }
