@@ -97,7 +97,9 @@ final class OldDataUpgradeE2E {
             Lifecycle.put(client, "meanwhile");
         }
         ChildProcess finalize = Ns.start(lab, leader.address().toString(), "upgrade", "finalize");
-        assertThat(finalize.awaitExit(WAIT_LIMIT)).as("%s", finalize).isZero();
+        // It raises the level as far as the leader's release allows, and says that the upgrade is not finished.
+        assertThat(finalize.awaitExit(WAIT_LIMIT)).as("%s", finalize).isOne();
+        finalize.awaitLine("its result", line -> line.contains("the feature level stays at 5"), WAIT_LIMIT);
         Lifecycle.awaitVoters(cluster);
     }
 
