@@ -52,6 +52,7 @@ class NsDrainWithBrokersIT {
     @Test
     void recordsOfRocketmqThatNoApplicationReadsDoNotKeepABroker() {
         useTimer();
+        a.starts.put(TIMER + "/0", 3);
         List.of(
                         "RMQ_SYS_TRACE_TOPIC",
                         "RMQ_SYS_TRANS_OP_HALF_TOPIC",
@@ -122,34 +123,21 @@ class NsDrainWithBrokersIT {
         assertThat(countOnce()).containsPattern("unread +" + unread + " +orders +billing");
     }
 
-    @ParameterizedTest
-    @CsvSource({"recallMessageEnable, true", "timerWheelEnable, false"})
-    void aSettingCanMakeTheCountOfTheTimerUnreliable(String key, String value) {
+    @Test
+    void theCountOfTheTimerIsUnreliableUntilItsMessagesHaveExpired() {
         useTimer();
-        a.settings.put(key, value);
         assertThat(countOnce()).containsPattern("unreliable-count +unknown +" + TIMER);
 
         a.starts.put(TIMER + "/0", 3);
         assertThat(countOnce()).doesNotContain("unreliable-count");
     }
 
-    @ParameterizedTest
-    @CsvSource({"-1, 0, 0", "0, -1, 0", "0, 0, -1"})
-    void aNegativeCountOfTheTimerIsUnreliable(String total, String behind, String ofOneTopic) {
-        useTimer();
-        a.statistics.put("timerCongestNum", total);
-        a.statistics.put("timerOffsetBehind", behind);
-        a.timed.put("orders", ofOneTopic);
-
-        assertThat(countOnce()).containsPattern("unreliable-count +unknown +" + TIMER);
-    }
-
     @Test
     void anUnreliableCountEndsTheWaitWithCode4AndItsWaiverKeepsTheCountedMessages() {
         useTimer();
-        a.settings.put("recallMessageEnable", "true");
+
         assertThat(run(4, "drain a --quiet-time 0s --wait-max 1s"))
-                .contains("cannot tell", "--ignore unreliable-count");
+                .contains("cannot tell", "timerMaxDelaySec", "--ignore unreliable-count");
 
         a.statistics.put("timerCongestNum", "1");
         assertThat(run(1, "drain a --wait-max 0s --ignore unreliable-count")).containsPattern("timed +1 ");

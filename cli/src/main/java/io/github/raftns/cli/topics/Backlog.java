@@ -22,6 +22,10 @@ final class Backlog {
     private static final List<String> ROCKSDB_KEYS =
             List.of("popConsumerKVServiceEnable", "timerRocksDBEnable", "transRocksDBEnable");
 
+    private static final String TIMER_ADVICE = "timed messages or pops have used the timer, whose count a cancellation"
+            + " makes too low; wait until your last timed message is due and read, at most the broker's"
+            + " timerMaxDelaySec, and then add --ignore unreliable-count";
+
     private final BacklogFacts facts;
     private final Map<String, Set<String>> readers = new HashMap<>();
     private final Map<String, Set<String>> broadcasters = new HashMap<>();
@@ -169,8 +173,9 @@ final class Backlog {
                 Kind.TRANSACTIONS,
                 BacklogFacts.TRANSACTION_CHECK.topic(),
                 id -> offset(BacklogFacts.TRANSACTION_CHECK, id));
-        if (stored(BacklogFacts.TIMER_TOPIC) > 0 && !facts.isTimerReliable()) {
-            found.add(new Remainder(Kind.UNRELIABLE_COUNT, 0, BacklogFacts.TIMER_TOPIC, ""));
+        // Any producer can cancel a message that does not exist, and the timer then counts one too few.
+        if (stored(BacklogFacts.TIMER_TOPIC) > 0) {
+            found.add(new Remainder(Kind.UNRELIABLE_COUNT, 0, BacklogFacts.TIMER_TOPIC, "", TIMER_ADVICE));
         }
         // The counts by topic can be wrong after a crash, so they serve only to split the timer's own total.
         long pops = facts.timed().entrySet().stream()
@@ -197,19 +202,16 @@ final class Backlog {
         }
     }
 
-    /**
-     * Adds the groups that seem to be stopped broadcasting consumers. A group's first heartbeat creates its retry
-     * topic, so a group with that topic but no offset on the broker keeps its offsets itself.
-     */
     private void addStoppedBroadcasts() {
-        Set<String> topics =
-                facts.topics().keySet().stream().map(TopicName::value).collect(Collectors.toSet());
         Set<String> known = Stream.concat(readers.values().stream(), broadcasters.values().stream())
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
-        if (topics.stream().anyMatch(topic -> kindOf(topic) == Kind.UNREAD && stored(topic) > 0)) {
-            facts.consumers().groups().keySet().stream()
-                    .filter(group -> topics.contains(Subscription.RETRY_PREFIX + group) && !known.contains(group))
+        if (facts.topics().keySet().stream()
+                .map(TopicName::value)
+                .anyMatch(topic -> kindOf(topic) == Kind.UNREAD && stored(topic) > 0)) {
+            facts.consumers()
+                    .groupsWithOwnOffsets(facts.topics().keySet())
+                    .filter(group -> !known.contains(group))
                     .forEach(group -> found.add(new Remainder(Kind.BROADCASTING, 0, "", group)));
         }
     }

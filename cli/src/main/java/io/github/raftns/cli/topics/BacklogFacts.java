@@ -116,19 +116,6 @@ record BacklogFacts(
         return Math.max(0, number("timerCongestNum")) + Math.max(0, number("timerOffsetBehind"));
     }
 
-    /**
-     * Returns whether the timer's count is reliable. Each recall lowers the count by one, even if it matches no
-     * message, and a broker whose timer is switched off reports 0.
-     */
-    boolean isTimerReliable() {
-        return settings.isOn("timerWheelEnable")
-                && !settings.isOn("recallMessageEnable")
-                && number("timerCongestNum") >= 0
-                && number("timerOffsetBehind") >= 0
-                && timed.keySet().stream()
-                        .allMatch(topic -> timed.get(topic) >= 0 || topic.startsWith(POP_TOPIC_PREFIX));
-    }
-
     /** Returns the offset of the next delayed message to deliver. The broker lists only levels that it has used. */
     long nextDelayedOffset(int level) {
         return number("scheduleMessageOffset_" + level);

@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
  *
  * @param groups the settings of each group, without those that brokers create for themselves
  * @param offsets the offsets of each subscription, by queue id
- * @param broadcasts the subscriptions for which RocketMQ's proxy has stored the offsets of broadcasting consumers
+ * @param broadcasts the subscriptions for which a broker of RocketMQ 5 has noted how far broadcasting consumers have
+ *     pulled
  * @param requestModes whether to pop or pull, where that was set; empty before RocketMQ 5
  */
 record ConsumerState(
@@ -42,6 +44,19 @@ record ConsumerState(
         return Stream.concat(offsets.keySet().stream(), requestModes.orElse(Map.of()).keySet().stream())
                 .filter(subscription -> !isSystemGroup(subscription.group()))
                 .distinct();
+    }
+
+    /**
+     * Returns the groups that keep their offsets themselves, as broadcasting ones do. A group's first heartbeat creates
+     * its retry topic, so any group with that topic but no offset on the broker is one.
+     */
+    Stream<String> groupsWithOwnOffsets(Set<TopicName> topics) {
+        Set<String> names = topics.stream().map(TopicName::value).collect(Collectors.toSet());
+        Set<String> withOffsets = subscriptions().map(Subscription::group).collect(Collectors.toSet());
+        Set<String> broadcasting = broadcasts.stream().map(Subscription::group).collect(Collectors.toSet());
+        return groups.keySet().stream()
+                .filter(group -> broadcasting.contains(group)
+                        || (names.contains(Subscription.RETRY_PREFIX + group) && !withOffsets.contains(group)));
     }
 
     OptionalLong offset(Subscription subscription, int queue) {

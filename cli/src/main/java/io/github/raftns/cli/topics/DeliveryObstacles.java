@@ -7,6 +7,7 @@ import io.github.raftns.rpc.message.RouteGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds reasons why the target of {@code spread} could accept messages that it never delivers, each with advice. */
 final class DeliveryObstacles {
@@ -30,6 +31,24 @@ final class DeliveryObstacles {
             }
         }
         return obstacles;
+    }
+
+    /**
+     * A consumer that keeps its own offsets starts a new queue at its end, so it must find the queue while that is
+     * empty.
+     */
+    static Optional<String> inGroups(SpreadRequest request, SpreadFacts.Master source, Set<String> connected) {
+        List<String> stopped = source.consumers()
+                .groupsWithOwnOffsets(source.topics().keySet())
+                .filter(group ->
+                        !connected.contains(group) && !request.excludedGroups().contains(group))
+                .toList();
+        return stopped.isEmpty() || request.ignoresStoppedGroups()
+                ? Optional.empty()
+                : Optional.of("these groups keep their own offsets, as broadcasting ones do, and are stopped,"
+                        + " so they would skip the first messages of the new queues: " + Phrases.some(stopped)
+                        + "; start them, or add --ignore-stopped-groups if they are retired"
+                        + " or read none of the copied topics");
     }
 
     static List<String> inAddresses(SpreadRequest request, RouteGroup target, OuterAddresses outer) {

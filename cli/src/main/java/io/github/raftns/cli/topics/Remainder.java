@@ -55,8 +55,8 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
                         + " last one is due and read, and then ignore them"),
         UNRELIABLE_COUNT(
                 Effect.UNKNOWN,
-                "the broker's count of the timed or delayed messages or the transactions in that topic may be too low, as"
-                        + " after a recall; wait until the last one is due and read, and then ignore this"),
+                "the broker's count of the delayed messages or the transactions in that topic may be too low, as"
+                        + " after a crash; wait until the last one is due and read, and then ignore this"),
         OTHER_GROUPS(
                 Effect.UNKNOWN,
                 "a group that only that broker knows may have unread messages here; run this again when it answers"),

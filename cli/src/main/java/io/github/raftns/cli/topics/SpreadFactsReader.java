@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,24 +65,23 @@ final class SpreadFactsReader {
                         missing.stream(),
                         target.subscriptionsWithoutOffset(source, wanted).map(Subscription::topic))
                 .collect(Collectors.toSet());
+        SortedMap<String, Broker.Members> connected = Broker.masterOf(connector, sourceGroup)
+                .membersOf(source.consumers().groups().keySet());
         return new SpreadFacts(
                 source,
                 target,
                 placement,
                 servers.topicsWithOrderItem(),
                 servers.topicsDeletedFrom(to.name),
-                orderliness(missing),
+                orderliness(connected.values(), missing),
                 stored(to, target, counted),
-                delivery(targetGroup, to, target),
+                delivery(targetGroup, to, target, connected.keySet()),
                 servers.isClosed(to.name));
     }
 
-    private Orderliness orderliness(Set<String> topics) {
+    private Orderliness orderliness(Collection<Broker.Members> connected, Set<String> topics) {
         Broker from = Broker.masterOf(connector, sourceGroup);
-        List<Broker.Members> readers = from
-                .membersOf(source.consumers().groups().keySet())
-                .values()
-                .stream()
+        List<Broker.Members> readers = connected.stream()
                 .filter(members -> members.isPush() && !Collections.disjoint(topics, members.topics()))
                 .toList();
         Orderliness said = new Orderliness(new HashSet<>(), new ArrayList<>());
@@ -113,7 +114,7 @@ final class SpreadFactsReader {
         return stored;
     }
 
-    private Delivery delivery(RouteGroup group, Broker to, Master target) {
+    private Delivery delivery(RouteGroup group, Broker to, Master target, Set<String> connected) {
         Delivery delivery = new Delivery(new ArrayList<>(), new ArrayList<>());
         delivery.obstacles()
                 .addAll(DeliveryObstacles.inSettings(request, source.settings(), to.name.value(), target.settings()));
@@ -134,6 +135,7 @@ final class SpreadFactsReader {
             }
         }
         delivery.obstacles().addAll(DeliveryObstacles.inAddresses(request, group, servers.outerAddresses()));
+        DeliveryObstacles.inGroups(request, source, connected).ifPresent(delivery.obstacles()::add);
         return delivery;
     }
 }

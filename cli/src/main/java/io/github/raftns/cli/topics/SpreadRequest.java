@@ -15,4 +15,5 @@ public record SpreadRequest(
         TopicSelection topics,
         Set<String> excludedGroups,
         Set<DeliverySetting> ignoredSettings,
-        boolean ignoresOuterAddresses) {}
+        boolean ignoresOuterAddresses,
+        boolean ignoresStoppedGroups) {}

@@ -68,7 +68,7 @@ class DeliverySettingTest {
 
     private static List<String> obstacles(String source, String target, Set<DeliverySetting> ignored) {
         SpreadRequest request = new SpreadRequest(
-                A, List.of(B), new TopicSelection(new TreeSet<>(), new TreeSet<>()), Set.of(), ignored, false);
+                A, List.of(B), new TopicSelection(new TreeSet<>(), new TreeSet<>()), Set.of(), ignored, false, false);
         return DeliveryObstacles.inSettings(request, BrokerSettings.parse(source), "b", BrokerSettings.parse(target));
     }
 

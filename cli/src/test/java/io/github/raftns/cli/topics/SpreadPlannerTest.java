@@ -281,7 +281,7 @@ class SpreadPlannerTest {
                                 Map.of(topic.value(), storedAtTarget),
                                 new SpreadFacts.Delivery(obstacles, List.of()),
                                 false),
-                        new SpreadRequest(A, List.copyOf(targets), selection, excludedGroups, Set.of(), false),
+                        new SpreadRequest(A, List.copyOf(targets), selection, excludedGroups, Set.of(), false, false),
                         targets)
                 .plan();
     }

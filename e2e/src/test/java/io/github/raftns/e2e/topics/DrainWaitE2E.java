@@ -93,8 +93,8 @@ final class DrainWaitE2E {
             }
         });
 
-        String others =
-                "drain broker-a --quiet-time 1s --ignore no-offset,delayed,timed,pops,dead-letters,transactions";
+        String others = "drain broker-a --quiet-time 1s --ignore no-offset,delayed,timed,pops,dead-letters,transactions"
+                + ",unreliable-count";
         assertThat(servers.ns(1, others + " --absent-for 1h --wait-max 5s")).contains("messages are left");
         assertThat(servers.ns(4, others + " --absent-for 1s")).contains("--ignore broadcasting", "17 unread");
         assertThat(servers.ns(0, others + " --exclude-group billing,cache --json"))
@@ -196,7 +196,7 @@ final class DrainWaitE2E {
         assertThat(servers.ns(4, drain)).containsPattern(row);
 
         a.configure("timerWheelEnable", "true");
-        a.sendWith("audit", 0, "TIMER_DELAY_SEC", "3600", "TIMER_DEL_UNIQKEY", "matches-no-message");
+        a.sendWith("orders", 0, "TIMER_DELAY_SEC", "3600", "TIMER_DEL_UNIQKEY", "matches-no-message");
         awaitStatistic(a, "timerCongestNum", "0");
         assertThat(servers.ns(4, drain)).containsPattern(row);
     }

@@ -62,7 +62,8 @@ final class SpreadObstaclesE2E {
         a.putOffset("audit", "com.example.audit", 0);
         a.visitAsBroadcasting("orders", "com.example.cache");
 
-        assertThat(servers.spread(1, NOW)).contains("may read any topic", "--exclude-group com.example.cache");
+        assertThat(servers.spread(1, NOW + " --ignore-stopped-groups"))
+                .contains("may read any topic", "--exclude-group com.example.cache");
         assertThat(b.topics()).doesNotContainKeys("orders", "audit");
 
         assertThat(servers.spread(1, NOW + " --exclude-group com.example.cache"))

@@ -4,6 +4,7 @@ import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.e2e.it.AgentScenario.awaitState;
 import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
@@ -31,6 +32,7 @@ final class TopicSpreadIT {
         BrokerAdmin b = new BrokerAdmin(StockBroker.start(lab, servers.master(RocketmqVersion.V5_5_0, "broker-b")));
         servers.awaitRegistered(a.broker(), b.broker());
         a.putGroup("running", "");
+        a.putGroup("retired", "");
         a.putGroup("stopped", "");
         a.putOffset("orders", "stopped", 7);
         StockApplication application = startReady(
@@ -44,7 +46,12 @@ final class TopicSpreadIT {
                 .containsPattern("broker-b +1 +0 +orders")
                 .endsWith("ns topics spread --from broker-a --to broker-b");
 
-        ChildProcess first = servers.beginUntil(SpreadLab.WAITING, "--wait 600s");
+        a.visitAsBroadcasting("orders", "retired");
+        assertThat(servers.spread(1, "--apply --wait 0s"))
+                .contains("would skip the first messages of the new queues: retired;", "Nothing was changed");
+        assertThat(b.topics()).doesNotContainKey("orders");
+
+        ChildProcess first = servers.beginUntil(SpreadLab.WAITING, "--wait 600s --ignore-stopped-groups");
         awaitState(
                 application,
                 "the new queues",
@@ -57,7 +64,8 @@ final class TopicSpreadIT {
         assertThat(servers.ns(1, "topics check --all")).containsPattern("broker-b +orders +unfinished");
         assertThat(b.offsets("orders", "stopped")).containsExactly(0, 0, 0, 0);
 
-        assertThat(servers.spread(0, "--apply --wait 0s")).contains("finish 4 queues", "Copied 1 topic");
+        assertThat(servers.spread(0, "--apply --wait 0s --ignore-stopped-groups"))
+                .contains("finish 4 queues", "Copied 1 topic");
         awaitSendsTo(application, "orders", "broker-a", "broker-b");
         awaitState(
                 application,
@@ -73,5 +81,10 @@ final class TopicSpreadIT {
                 .containsPattern("broadcasting +unknown +orders +running");
         assertThat(servers.ns(0, "drain broker-b --quiet-time 0s --exclude-group stopped --ignore broadcasting"))
                 .contains("broker-b may stop");
+
+        a.putTopic("ledger", 4, 6, "");
+        application.child().kill();
+        await().atMost(SpreadLab.TIMEOUT)
+                .untilAsserted(() -> assertThat(servers.spread(1, "")).contains("queues: retired, running;"));
     }
 }

@@ -83,6 +83,11 @@ final class TopicsSpreadCommand implements Callable<Integer> {
     @Option(names = "--ignore-outer-addresses", description = "Go on although a target has no outer address.")
     private boolean ignoresOuterAddresses;
 
+    @Option(
+            names = "--ignore-stopped-groups",
+            description = "Go on although a broadcasting group is stopped, which may then skip messages.")
+    private boolean ignoresStoppedGroups;
+
     @Mixin
     private TopicsCommand.Selection options;
 
@@ -103,7 +108,8 @@ final class TopicsSpreadCommand implements Callable<Integer> {
                 options.selection(),
                 Set.copyOf(excludedGroups),
                 options.ignoredSettings(),
-                ignoresOuterAddresses);
+                ignoresOuterAddresses,
+                ignoresStoppedGroups);
         try (BrokerConnector brokers = security.longTimeoutConnector(ns.timeout());
                 Nodes nodes = ns.connect()) {
             Spread spread = new Spread(parent.nameServers(nodes), brokers, request, nodes.progress(ns));
