@@ -94,7 +94,7 @@ class NsFailoverIT {
 
         assertThat(ns("failover", "status", "-b", group.getName(), "-c", group.getCluster())
                         .out())
-                .contains("replica 3, is 4096 bytes shorter");
+                .contains("replica 3, lacks 4096 bytes");
         assertThat(ns("failover", "status", "-c", "other").err()).contains("there is no cluster 'other'");
     }
 

@@ -136,10 +136,10 @@ public final class Channel extends TestPeer {
     }
 
     /** Sends a request to the controller port, whose handler decodes it. */
-    public void send(IncomingRequest request, Consumer<Response> answered) {
+    public void send(IncomingRequest request, Runnable arrived, Consumer<Response> answered) {
         OneCall call = new OneCall(new UnsupportedRequest(request.code()), request.code(), null, null, answered);
         call.asSent = request;
-        send(call, () -> {});
+        send(call, arrived);
     }
 
     private void send(OneCall call, Runnable arrived) {

@@ -53,6 +53,7 @@ public final class ControllerRequests {
                     .setAddress(fields.brokerAddress().value())
                     .setEpoch(JsonValues.integer(fields.number("epoch", -1), "epoch"))
                     .setMaxOffset(fields.number("maxOffset", -1))
+                    .setConfirmOffset(fields.number("confirmOffset", 0))
                     .setPriority(JsonValues.integer(
                             fields.number("electionPriority", Integer.MAX_VALUE), "electionPriority"))
                     .setTimeoutMillis(

@@ -98,9 +98,19 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         return new GroupFinding(
                 GroupFinding.Kind.NO_MASTER,
                 group.getName() + " has no live master.",
-                aboutShrunkLogs()
+                aboutFeedingMaster()
+                        .or(this::aboutShrunkLogs)
                         .or(() -> unheardMaster().map(this::aboutUnheardMaster))
                         .orElseGet(this::howToGetAMaster));
+    }
+
+    private Optional<String> aboutFeedingMaster() {
+        return group.getMasterFeedsSlave()
+                ? Optional.of("The nodes do not hear " + group.getMasterAddress()
+                        + ", but it still sends messages to a slave, so"
+                        + " replacing it would lose messages. Repair its connection to the nodes, or stop it."
+                        + " The election follows when it takes no more messages.")
+                : Optional.empty();
     }
 
     private Optional<String> aboutShrunkLogs() {
@@ -115,7 +125,9 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         sentences.add(
                 0,
                 "The commit log of " + named(shrunk, " and of ")
-                        + " has shrunk, so the election waits for a replica that has its messages.");
+                        + " lags or has shrunk, and lacks at least "
+                        + shrunk.stream().mapToLong(Replica::getLostBytes).min().orElseThrow()
+                        + " bytes that the master had confirmed. So the election waits for a replica that has them.");
         sentences.add("To lose those messages instead, run: " + ShellText.command("ns failover elect", group.getName())
                 + " "
                 + (running(members).size() == 1 ? Long.toString(shrunk.get(0).getId()) : "REPLICA"));

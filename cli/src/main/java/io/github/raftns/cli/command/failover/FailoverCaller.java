@@ -165,7 +165,7 @@ final class FailoverCaller {
             group.getReplicasList().stream()
                     .filter(replica -> replica.getLostBytes() > 0)
                     .forEach(replica -> ns.print("The commit log of " + group.getName() + ", replica " + replica.getId()
-                            + ", is " + replica.getLostBytes() + " bytes shorter than it has been."));
+                            + ", lacks " + replica.getLostBytes() + " bytes that the master had confirmed."));
         }
     }
 

@@ -38,7 +38,7 @@ final class ControllerHeartbeats {
             long connection,
             OptionalLong closedNanos,
             HeartbeatHistory history,
-            ReachedOffset reached) {}
+            ConfirmedOffset confirmed) {}
 
     private final NodeId self;
     private final MonotonicClock clock;
@@ -63,7 +63,12 @@ final class ControllerHeartbeats {
      *
      * @param unregistered whether the replica is a master that has unregistered
      */
-    synchronized void add(FailoverHeartbeat heartbeat, long connection, FailoverGroup row, boolean unregistered) {
+    synchronized void add(
+            FailoverHeartbeat heartbeat,
+            long connection,
+            FailoverGroup row,
+            boolean unregistered,
+            boolean isMasterRouted) {
         boolean stored = row.replicas().containsKey(heartbeat.getId()); // the state's quota bounds the number of those
         Seen last = latest.get(sourceOf(self, heartbeat));
         if (last == null && !stored && idsHeardOutside(row) >= ReplicaIdRules.IDS_MAX) {
@@ -76,19 +81,22 @@ final class ControllerHeartbeats {
         Optional<FailoverHeartbeat> previous = Optional.ofNullable(last)
                 .filter(seen -> seen.connection() == connection)
                 .map(Seen::heartbeat);
-        Optional<FailoverHeartbeat> ofMaster = Optional.ofNullable(latest.get(new Source(
-                        heartbeat.getBroker(), self.value(), row.roles().master())))
-                .filter(seen -> !isOld(seen))
-                .map(Seen::heartbeat);
         HeartbeatHistory history = goesOn
-                ? last.history().next(heartbeat, previous, ageMillis(last), unregistered)
+                ? last.history().next(heartbeat, previous, ageMillis(last), unregistered, isMasterRouted)
                 : HeartbeatHistory.first(heartbeat);
-        ReachedOffset reached =
-                (last == null ? ReachedOffset.NONE : last.reached()).next(heartbeat, previous, ofMaster, row.roles());
+        ConfirmedOffset confirmed = last == null
+                ? ConfirmedOffset.NONE.next(heartbeat, 0, Long.MAX_VALUE, row.roles())
+                : last.confirmed().next(heartbeat, last.heartbeat().getMaxOffset(), ageMillis(last), row.roles());
         put(
                 self,
                 new Seen(
-                        heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty(), history, reached));
+                        heartbeat,
+                        clock.nanoTime(),
+                        steadyMillis,
+                        connection,
+                        OptionalLong.empty(),
+                        history,
+                        confirmed));
     }
 
     /** Counts only unstored ids heard at this node, or a full group would drop a displaced replica's heartbeats. */
@@ -116,7 +124,7 @@ final class ControllerHeartbeats {
                     connection,
                     now,
                     wasLate ? seen.history().withGap(seen.heartbeat().getTimeoutMillis() / 2) : seen.history(),
-                    seen.reached());
+                    seen.confirmed());
         });
         return addresses;
     }
@@ -146,7 +154,7 @@ final class ControllerHeartbeats {
                                     .map(this::nanosBefore)
                                     .findFirst(),
                             contact.history(),
-                            contact.reached()));
+                            contact.confirmed()));
         }
     }
 
@@ -190,7 +198,7 @@ final class ControllerHeartbeats {
                 seen.steadyMillis(),
                 seen.closedNanos().stream().map(this::millisSince).findFirst(),
                 seen.history(),
-                seen.reached());
+                seen.confirmed());
     }
 
     private long ageMillis(Seen seen) {

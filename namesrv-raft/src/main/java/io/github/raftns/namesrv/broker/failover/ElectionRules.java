@@ -86,7 +86,7 @@ final class ElectionRules {
                                         && !candidates.equals(List.of(id)))
                                 .noneMatch(id -> isAwaited(facts, id, failure, witnessMillis)))
                         .filter(failure -> canTakeOver(facts, best) || hasShownItsLog(facts, best, failure))
-                        .filter(failure -> !awaitsLongerLog(facts, best))
+                        .filter(failure -> !ConfirmedRules.awaitsLongerLog(facts, best))
                         .map(failure -> elect(facts, best, failure.reason())));
     }
 
@@ -113,24 +113,12 @@ final class ElectionRules {
                         .isPresent();
     }
 
-    /**
-     * Returns whether the election must wait because this replica's log has shrunk. The lost messages may still be on a
-     * member of the SyncStateSet that is down, so that member is awaited without a limit.
-     */
-    private static boolean awaitsLongerLog(GroupFacts facts, long id) {
-        return facts.logState(id).isShrunk()
-                && !facts.uncleanAllowed()
-                && !facts.row().roles().inSync().stream()
-                        .allMatch(member ->
-                                member == facts.master() ? facts.isStarting(member) : facts.isPresent(member));
-    }
-
     /** A restarted master may have lost messages, so it has to compete with the other replicas. */
     private static List<Long> candidates(GroupFacts facts) {
         Predicate<Long> mayFollow = id -> id != facts.master() || facts.isStarting(id);
         List<Long> replicas = facts.row().roles().inSync().stream()
                 .filter(mayFollow.and(facts::isPresent))
-                .filter(id -> facts.logState(id) != LogState.WIPED)
+                .filter(id -> !ConfirmedRules.isWiped(facts, id))
                 .toList();
         return replicas.isEmpty() && facts.uncleanAllowed()
                 ? facts.row().replicas().keySet().stream()
@@ -190,8 +178,7 @@ final class ElectionRules {
                     ControllerCode.ELECT_MASTER_FAILED,
                     "replica " + id + " of " + row.name() + " sends no heartbeats; start it first");
         }
-        if (id == row.roles().master()
-                && !(facts.isStarting(id) && facts.logState(id).isShrunk())) {
+        if (id == row.roles().master() && !(facts.isStarting(id) && ConfirmedRules.lacksMessages(facts, id))) {
             return masterStays(facts); // a new epoch for a running master would break its replication
         }
         return isEligible(facts, id) ? changed(facts, elect(facts, id, "an operator chose it")) : notInSync(facts, id);
@@ -241,9 +228,9 @@ final class ElectionRules {
                                 row.status().adopted(),
                                 why
                                         + (unclean ? "; it was not in sync" : "")
-                                        + (facts.logState(winner) == LogState.WHOLE
-                                                ? ""
-                                                : "; its commit log is shorter than it was, so messages may be lost"),
+                                        + (ConfirmedRules.lacksMessages(facts, winner)
+                                                ? "; it lacked confirmed messages, which may be lost"
+                                                : ""),
                                 facts.nowMillis())));
     }
 }

@@ -166,13 +166,14 @@ final class FailoverLeader {
         if (facts.row().roles().masterEpoch() > 0) {
             ports.metrics().masterReplaced();
         }
-        if (facts.logState(winner) != LogState.WHOLE) {
+        long missingBytes = ConfirmedRules.missingBytes(facts, winner);
+        if (missingBytes > 0) {
             LOG.warn(
                     "event=shorter-log-elected broker={} replica={} offset={} former-offset={}",
                     Printable.quoted(next.name().value()),
                     winner,
                     facts.offset(winner),
-                    facts.contact(winner).orElseThrow().reached().offset());
+                    Math.max(0, facts.offset(winner)) + missingBytes);
         }
         if (ports.views().view().configuration().settings().isOn(ClusterSetting.NOTIFY_BROKER_ROLE_CHANGED)) {
             sendNotices(facts, next, notified);

@@ -46,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,8 +168,17 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
                 || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
         if (RequestRules.isValidId(heartbeat.getId()) && !foreign) {
-            heartbeats.add(heartbeat, connection, row, hasUnregistered(row.name(), heartbeat));
+            heartbeats.add(heartbeat, connection, row, hasUnregistered(row.name(), heartbeat), isMasterRouted(row));
         }
+    }
+
+    /** A master that is merely fenced is still in the routes. */
+    private boolean isMasterRouted(FailoverGroup row) {
+        GroupView group = ports.views().view().group(row.name());
+        return group != null
+                && Stream.of(group.routedMaster(), group.silentMaster())
+                        .anyMatch(
+                                master -> master != null && row.masterAddress().equals(Optional.of(master.address())));
     }
 
     /** Absence from the routes is not enough here, since a master that was evicted is not shutting down. */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param senders for each of the name's addresses, the broker that was last heard from it, which may have another name
  * @param registered the name's brokers in the routes
  * @param uncleanAllowed whether a replica that is not in sync may be elected
+ * @param storesConfirmedOffset whether the feature level lets the row hold that offset
  * @param listenedMillis how long this node's ports have been open
  */
 record GroupFacts(
@@ -31,6 +32,7 @@ record GroupFacts(
         Map<BrokerAddress, Sender> senders,
         Collection<ReplicaRecord> registered,
         boolean uncleanAllowed,
+        boolean storesConfirmedOffset,
         long listenedMillis,
         long nowMillis) {
 
@@ -88,6 +90,11 @@ record GroupFacts(
         return isAlive(id) && !isStarting(id);
     }
 
+    /** Returns the slaves of the SyncStateSet that run. */
+    Stream<Long> runningSlaves() {
+        return row.roles().inSync().stream().filter(id -> id != master() && isRunning(id));
+    }
+
     boolean isRegistered(long id) {
         return address(id).flatMap(this::registeredAt).isPresent();
     }
@@ -120,13 +127,6 @@ record GroupFacts(
                         .map(ReplicaContact::timeoutMillis)
                         .max(Long::compare))
                 .orElse(ControllerRequests.DEFAULT_TIMEOUT_MILLIS);
-    }
-
-    LogState logState(long id) {
-        return contact(id)
-                .map(contact -> contact.reached()
-                        .stateOf(contact.heartbeat().getMaxOffset(), row.roles().masterEpoch()))
-                .orElse(LogState.WHOLE);
     }
 
     /** Returns whether the replica at an address has asked for a role more than once. Only the leader knows that. */
@@ -196,17 +196,17 @@ record GroupFacts(
                 .setReason(group.followsRegistrations() ? "" : group.status().reason())
                 .setSinceMillis(group.status().sinceMillis())
                 .setLacksMaster(!group.isHeld() && master == master() && (isMasterMissing() || isStarting(master)));
+        status.setMasterFeedsSlave(status.getLacksMaster() && !isStarting(master) && FeedingRules.feedsASlave(this));
+        boolean awaitsElection = !group.isHeld() && group.roles().equals(row.roles()) && !isRunning(master);
         group.replicas().forEach((id, replica) -> {
             FailoverStatus.Replica.Builder described = status.addReplicasBuilder()
                     .setId(id)
                     .setAddress(replica.address().value())
                     .setInSync(group.roles().inSync().contains(id))
                     .setAlive(isAliveAt(id, replica.address()))
-                    .setStarting(isStarting(id))
-                    .setLogShrunk(
-                            group.roles().equals(row.roles()) && logState(id).isShrunk());
-            if (described.getLogShrunk()) {
-                described.setLostBytes(contact(id).orElseThrow().reached().offset() - Math.max(0, offset(id)));
+                    .setStarting(isStarting(id));
+            if (awaitsElection && described.getInSync() && isPresent(id) && ConfirmedRules.lacksMessages(this, id)) {
+                described.setLogShrunk(true).setLostBytes(ConfirmedRules.missingBytes(this, id));
             }
             if (isAlive(id) && isAlive(master)) {
                 described.setLagBytes(Math.max(0, offset(master) - offset(id)));

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.Sender;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -69,6 +70,7 @@ final class GroupObserver {
                 heardFrom,
                 registered(view, name),
                 view.configuration().settings().isOn(ClusterSetting.ELECT_UNCLEAN_MASTER),
+                view.configuration().membership().featureLevel() >= Membership.CONFIRMED_OFFSET_FEATURE_LEVEL,
                 portsOpenedNanos == null
                         ? 0
                         : TimeUnit.NANOSECONDS.toMillis(ports.clock().nanoTime() - portsOpenedNanos),

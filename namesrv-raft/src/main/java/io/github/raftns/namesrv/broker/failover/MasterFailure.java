@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Says why a group needs a new master.
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  */
 record MasterFailure(String reason, long ageMillis, boolean restarted) {
     /** No broker has its store open sooner than this after its former process ended. */
-    private static final long START_MILLIS = 1_000;
+    static final long START_MILLIS = 1_000;
 
     /**
      * A master still takes messages while it unregisters. Its log counts as complete only after it has not grown for
@@ -65,14 +64,18 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         boolean witnessed = isSilenceCredible(facts.timeoutMillis(master), witnessMillis);
         return closed(facts, probe, witnessed)
                 .or(() -> shuttingDown(facts, probe, successor))
-                .or(() -> endedUnheard(facts, probe).filter(failure -> witnessed))
-                .or(() -> timedOut(facts, probe, witnessMillis));
+                .or(() -> endedUnheard(facts, probe)
+                        .filter(failure -> witnessed)
+                        .or(() -> timedOut(facts, probe, witnessMillis))
+                        .filter(failure -> !FeedingRules.feedsASlave(facts)));
     }
 
     /** A live broker also closes its connection, as does a proxy that reloads, so a close needs a second sign. */
     private static Optional<MasterFailure> closed(GroupFacts facts, Probe probe, boolean witnessed) {
         return facts.contact(facts.master())
                 .filter(ReplicaContact::isDisconnected)
+                .filter(contact -> hasUnregistered(facts)
+                        || !FeedingRules.mayFeedAfterClose(facts, contact, probe == Probe.REFUSED))
                 .flatMap(contact -> {
                     long closedMillis = contact.disconnectedMillis().orElseThrow();
                     return signOfEnd(facts, probe, closedMillis, witnessed)
@@ -125,17 +128,13 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
      */
     private static boolean hasUnregistered(GroupFacts facts) {
         return idleUnregisteredMillis(facts) >= IDLE_MILLIS
-                && runningSlaves(facts).anyMatch(facts::isRegistered);
+                && facts.runningSlaves().anyMatch(facts::isRegistered);
     }
 
     private static long idleUnregisteredMillis(GroupFacts facts) {
         return facts.contact(facts.master())
                 .map(contact -> contact.history().idleUnregisteredMillis())
                 .orElse(0L);
-    }
-
-    private static Stream<Long> runningSlaves(GroupFacts facts) {
-        return facts.row().roles().inSync().stream().filter(id -> id != facts.master() && facts.isRunning(id));
     }
 
     /**
@@ -146,7 +145,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         return (probe == Probe.REFUSED || probe == Probe.REFUSED_BUT_ANSWERED_BEFORE_RESTART)
                         && facts.contact(facts.master()).isEmpty()
                         && facts.row().roles().inSync().size() == 2
-                        && runningSlaves(facts).findAny().isPresent()
+                        && facts.runningSlaves().findAny().isPresent()
                 ? Optional.of(failure(facts, "has not been heard, and refuses connections", 0))
                 : Optional.empty();
     }

@@ -91,6 +91,7 @@ final class MasterWatch {
                 : HoldRules.hold(facts)
                         .or(() -> ElectionRules.due(facts, probe))
                         .or(() -> HoldRules.routing(facts))
+                        .or(() -> ConfirmedRules.store(facts))
                         .or(() -> ReplicaIdRules.addHeard(facts));
     }
 

@@ -18,7 +18,7 @@ record ReplicaContact(
         long steadyMillis,
         OptionalLong disconnectedMillis,
         HeartbeatHistory history,
-        ReachedOffset reached) {
+        ConfirmedOffset confirmed) {
     /** Copies of one heartbeat reach the nodes within this time. */
     private static final long SAME_HEARTBEAT_MILLIS = 500;
 
@@ -28,9 +28,12 @@ record ReplicaContact(
                 heard.getAgeMillis(),
                 heard.getSteadyMillis(),
                 heard.getDisconnected() ? OptionalLong.of(heard.getDisconnectedMillis()) : OptionalLong.empty(),
-                new HeartbeatHistory(heard.getGapMillis(), heard.getLogHasGrown(), heard.getIdleUnregisteredMillis()),
-                new ReachedOffset(
-                        heard.getReachedInEpoch(), heard.getReachedOffset(), heard.getTruncatedFromOffset(), 0));
+                new HeartbeatHistory(
+                        heard.getGapMillis(),
+                        heard.getLogHasGrown(),
+                        heard.getIdleUnregisteredMillis(),
+                        LogGrowth.of(heard)),
+                ConfirmedOffset.of(heard.getConfirmed()));
     }
 
     FailoverAnswer.Heard toReport() {
@@ -42,21 +45,28 @@ record ReplicaContact(
                 .setGapMillis(history.gapMillis())
                 .setLogHasGrown(history.logHasGrown())
                 .setIdleUnregisteredMillis(history.idleUnregisteredMillis())
-                .setReachedInEpoch(reached.masterEpoch())
-                .setReachedOffset(reached.offset())
-                .setTruncatedFromOffset(reached.truncatedFrom());
+                .setGrowth(history.growth().toReport())
+                .setConfirmed(confirmed.toReport());
         disconnectedMillis.ifPresent(heard::setDisconnectedMillis);
         return heard.build();
     }
 
-    /** Combines what two nodes have heard. From the older of two heartbeats, only the reached offset is kept. */
+    /**
+     * Combines what two nodes have heard. From the older of two heartbeats, only the confirmed offset and the growth
+     * are kept.
+     */
     ReplicaContact merge(ReplicaContact other) {
         if (other.ageMillis < ageMillis) {
             return other.merge(this);
         }
         if (other.ageMillis - ageMillis > SAME_HEARTBEAT_MILLIS) {
             return new ReplicaContact(
-                    heartbeat, ageMillis, steadyMillis, disconnectedMillis, history, reached.merge(other.reached));
+                    heartbeat,
+                    ageMillis,
+                    steadyMillis,
+                    disconnectedMillis,
+                    history.mergeOlder(other.history, other.ageMillis - ageMillis),
+                    confirmed.merge(other.confirmed));
         }
         return new ReplicaContact(
                 heartbeat,
@@ -65,7 +75,7 @@ record ReplicaContact(
                 LongStream.concat(disconnectedMillis.stream(), other.disconnectedMillis.stream())
                         .min(),
                 history.merge(other.history),
-                reached.merge(other.reached));
+                confirmed.merge(other.confirmed));
     }
 
     long gapMillis() {

@@ -24,6 +24,9 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** From this feature level on, every member speaks TLS, and the Raft port accepts no plain connection. */
     public static final int TLS_FEATURE_LEVEL = 6;
 
+    /** From this feature level on, the row of a failover group may hold a confirmed offset. */
+    public static final int CONFIRMED_OFFSET_FEATURE_LEVEL = 6;
+
     /** The newest feature level that this release can run. */
     public static final int NEWEST_FEATURE_LEVEL = 6;
 

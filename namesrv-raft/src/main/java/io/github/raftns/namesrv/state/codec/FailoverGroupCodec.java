@@ -23,6 +23,7 @@ public final class FailoverGroupCodec {
                 .setMasterEpoch(group.roles().masterEpoch())
                 .addAllInSync(group.roles().inSync())
                 .setInSyncEpoch(group.roles().inSyncEpoch())
+                .setConfirmedOffset(group.roles().confirmedOffset())
                 .setHeld(group.status().held())
                 .setAdopted(group.status().adopted())
                 .setReason(group.status().reason())
@@ -51,7 +52,8 @@ public final class FailoverGroupCodec {
                         wire.getMaster(),
                         wire.getMasterEpoch(),
                         new TreeSet<>(wire.getInSyncList()),
-                        wire.getInSyncEpoch()),
+                        wire.getInSyncEpoch(),
+                        wire.getConfirmedOffset()),
                 new FailoverGroup.Status(wire.getHeld(), wire.getAdopted(), wire.getReason(), wire.getSinceMillis()));
         if (!toWire(group).equals(wire)) {
             throw new CommandFormatException(

@@ -54,13 +54,25 @@ public record FailoverGroup(
         }
     }
 
-    /** The master and the replicas that are in sync with it, which stock calls the SyncStateSet. */
-    public record Roles(long master, int masterEpoch, SortedSet<Long> inSync, int inSyncEpoch) {
+    /**
+     * The master and the replicas that are in sync with it, which stock calls the SyncStateSet.
+     *
+     * @param confirmedOffset up to where a master that stayed away had confirmed messages; otherwise 0
+     */
+    public record Roles(long master, int masterEpoch, SortedSet<Long> inSync, int inSyncEpoch, long confirmedOffset) {
         public Roles {
             inSync = Collections.unmodifiableSortedSet(new TreeSet<>(inSync));
             if (masterEpoch < 0 || inSyncEpoch < 0 || (master != NO_MASTER && !inSync.contains(master))) {
                 throw new IllegalArgumentException("an epoch is negative, or the master " + master + " is not in sync");
             }
+        }
+
+        public Roles(long master, int masterEpoch, SortedSet<Long> inSync, int inSyncEpoch) {
+            this(master, masterEpoch, inSync, inSyncEpoch, 0);
+        }
+
+        public Roles confirmedUpTo(long offset) {
+            return new Roles(master, masterEpoch, inSync, inSyncEpoch, offset);
         }
 
         /** Returns roles in which only the master is in sync. */
@@ -165,7 +177,7 @@ public record FailoverGroup(
                 revision,
                 nextId,
                 rest,
-                new Roles(master, roles.masterEpoch(), inSync, inSyncEpoch),
+                new Roles(master, roles.masterEpoch(), inSync, inSyncEpoch, roles.confirmedOffset()),
                 status);
     }
 

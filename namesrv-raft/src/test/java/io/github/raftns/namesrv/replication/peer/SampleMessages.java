@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import com.alipay.remoting.exception.CodecException;
 import com.alipay.remoting.serialization.Serializer;
 import com.alipay.remoting.serialization.SerializerManager;
+import com.google.protobuf.UnknownFieldSet;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
@@ -194,9 +195,11 @@ final class SampleMessages {
                     .setGapMillis(1_000)
                     .setLogHasGrown(true)
                     .setIdleUnregisteredMillis(70)
-                    .setReachedInEpoch(2)
-                    .setReachedOffset(8)
-                    .setTruncatedFromOffset(9))
+                    .setUnknownFields(UnknownFieldSet.newBuilder() // these are reserved now
+                            .mergeVarintField(9, 2)
+                            .mergeVarintField(10, 8)
+                            .mergeVarintField(11, 9)
+                            .build()))
             .addAddressesWithoutRole("127.0.0.1:10921")
             .build();
 

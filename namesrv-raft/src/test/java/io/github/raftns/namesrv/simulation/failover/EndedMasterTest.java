@@ -34,6 +34,7 @@ class EndedMasterTest extends GroupScenario {
     @Test
     void oneThatClosesItsConnectionsToLaggingNodesGetsItsWholeTimeout() {
         startBehindFirewall(1);
+        group.isIdle = true;
         world.passWithLag(1_000);
 
         disconnect(master);
@@ -85,6 +86,7 @@ class EndedMasterTest extends GroupScenario {
 
     @Test
     void oneThatAnswersProbesAfterItsCloseGetsItsTimeout() {
+        group.isIdle = true;
         disconnect(master);
 
         assertReplacedBetween(8_900, 11_000);

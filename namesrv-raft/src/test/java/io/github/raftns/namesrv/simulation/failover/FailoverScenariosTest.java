@@ -73,6 +73,7 @@ class FailoverScenariosTest extends GroupScenario {
 
     @Test
     void aMasterThatAnswersProbesGetsTwoTimeoutsAndIsToldFirst() {
+        group.isIdle = true;
         master.cutFrom.addAll(List.of(0, 1, 2));
 
         assertReplacedBetween(18_900, 22_000);
@@ -81,6 +82,7 @@ class FailoverScenariosTest extends GroupScenario {
 
     @Test
     void aFirewallThatDropsOldProbeConnectionsDoesNotHastenAnElection() {
+        group.isIdle = true;
         world.keptConnectionsAreSilent = true;
         master.cutFrom.addAll(List.of(0, 1, 2));
 
@@ -89,6 +91,7 @@ class FailoverScenariosTest extends GroupScenario {
 
     @Test
     void neitherAnAnswerToAProbeNorANameServerRequestIsAControllerHeartbeat() {
+        group.isIdle = true;
         BrokerSender sender = new BrokerSender(group.name, new BrokerAddress(master.address));
         master.cutFrom.addAll(List.of(0, 1, 2));
         world.time.every(
@@ -183,7 +186,8 @@ class FailoverScenariosTest extends GroupScenario {
         assertThat(code(Kind.DESIGNATE, slave.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         world.allowUnclean();
         assertReplacedBetween(0, 6_000);
-        assertThat(group.row().status().reason()).endsWith("it was not in sync");
+        assertThat(group.row().status().reason())
+                .endsWith("it was not in sync; it lacked confirmed messages, which may be lost");
     }
 
     @Test

@@ -86,10 +86,16 @@ final class FailoverWorld extends ModelWorld {
     private final Set<Member> hung = new HashSet<>();
 
     private final Map<Member, RememberedPaths> storedProofs = new HashMap<>();
+    private final int featureLevel;
     private int leader;
 
     FailoverWorld(Random random) {
+        this(random, Membership.NEWEST_FEATURE_LEVEL);
+    }
+
+    FailoverWorld(Random random, int featureLevel) {
         super(random);
+        this.featureLevel = featureLevel;
         found(List.of());
     }
 
@@ -112,8 +118,7 @@ final class FailoverWorld extends ModelWorld {
     void found(List<FailoverGroup> rows) {
         forgetProvenAddresses();
         log = new InMemoryLog();
-        log.append(new ChangeMembership(
-                new Membership(1, Membership.NEWEST_FEATURE_LEVEL, true, Memberships.VARIED.members())));
+        log.append(new ChangeMembership(new Membership(1, featureLevel, true, Memberships.VARIED.members())));
         rows.forEach(old -> log.append(new ChangeFailoverGroup(
                 new FailoverGroup(
                         old.name(), old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),

@@ -27,7 +27,11 @@ abstract class GroupScenario {
     ModelBroker slave;
 
     void start(BrokerSettings settings) {
-        world = new FailoverWorld(new Random(1));
+        start(new FailoverWorld(new Random(1)), settings);
+    }
+
+    void start(FailoverWorld given, BrokerSettings settings) {
+        world = given;
         group = world.add(FailoverWorld.NAME.value(), settings);
         world.pass(60_000);
         assertThat(group.row().roles().inSync()).hasSize(settings.replicas());

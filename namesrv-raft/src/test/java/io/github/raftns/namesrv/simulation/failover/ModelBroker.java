@@ -62,6 +62,7 @@ public final class ModelBroker {
     public long id;
     final ModelLog log = new ModelLog();
     BitSet metadata = new BitSet();
+    private int confirmed;
     private long stateVersion;
     private long roleChanges;
     private int emptiedStores;
@@ -192,6 +193,11 @@ public final class ModelBroker {
     /** Returns whether it would acknowledge a message now. */
     public boolean takesMessages() {
         return state == State.RUNNING && !shutsDown && isMaster() && isReplicated();
+    }
+
+    /** Returns whether it is cut off from a node, and yet has a slave that copies from it. */
+    boolean feedsUnheard() {
+        return !cutFrom.isEmpty() && caughtUpAtSecond.keySet().stream().anyMatch(ModelBroker::copies);
     }
 
     public boolean hasRole() {
@@ -392,6 +398,7 @@ public final class ModelBroker {
                 .setAddress(address)
                 .setEpoch(log.lastEpoch())
                 .setMaxOffset(log.size() + extraOffset)
+                .setConfirmOffset(Math.min(confirmed, log.size()) + extraOffset)
                 .setPriority(priority)
                 .setTimeoutMillis(settings.timeoutSeconds() * 1_000L)
                 .build();
@@ -482,6 +489,12 @@ public final class ModelBroker {
             keepingUp.add(slave.id);
             return seconds;
         });
+        if (isReplicated()) {
+            confirmed = log.size();
+            caughtUpAtSecond.keySet().stream()
+                    .filter(ModelBroker::copies)
+                    .forEach(slave -> slave.confirmed = confirmed);
+        }
         if (isReplicated() && !group.isIdle) {
             group.acknowledged(message, this);
         }
@@ -538,6 +551,7 @@ public final class ModelBroker {
             roleTakenMillis = world.millis();
             if (isMaster()) {
                 log.beginEpoch(epoch);
+                confirmed = log.size();
                 group.becameMaster(this, epoch);
             }
             registerRoute();

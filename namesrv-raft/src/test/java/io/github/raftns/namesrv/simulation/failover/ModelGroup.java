@@ -153,7 +153,7 @@ public final class ModelGroup {
         boolean hasOne = brokers.stream()
                 .anyMatch(broker -> broker.state == ModelBroker.State.RUNNING
                         && broker.isElectedMaster()
-                        && routedMaster().equals(Optional.of(broker.address)));
+                        && (routedMaster().equals(Optional.of(broker.address)) || broker.feedsUnheard()));
         if (canHaveOne && !hasOne) {
             world.violations.add(GETS_A_MASTER);
         }

@@ -139,11 +139,69 @@ class ShrunkLogTest extends GroupScenario {
     }
 
     @Test
-    void aTailThatWasLostAcrossARestartDoesNotPreventTheElection() {
+    void aSlaveThatHasLostItsTailAcrossARestartWaitsForItsMaster() {
         master.kill();
         restartWith(slave, 10);
 
-        assertReplacedBetween(0, 16_000);
+        assertStaysFor(60_000);
+    }
+
+    @Test
+    void aMasterThatHasLostEvenOneConfirmedMessageWaitsForItsSlave() {
+        master.heartbeat();
+        world.pass(50);
+        slave.kill();
+        restartWith(master, master.logLength() - 1);
+        assertStaysFor(60_000);
+
+        slave.start();
+        world.pass(20_000);
+
+        assertServes(slave);
+    }
+
+    @Test
+    void aMasterThatHasLostOnlyUnconfirmedMessagesDoesNotWaitForItsSlave() {
+        slave.state = State.PAUSED;
+        world.pass(5_000);
+        restartWith(master, slave.logLength());
+        world.pass(20_000);
+
+        assertServes(master);
+    }
+
+    @Test
+    void aMasterIsNotElectedByTheLengthOfItsLogBeforeAPowerCut() {
+        group.brokers.forEach(broker -> broker.state = State.PAUSED);
+        world.pass(30_000);
+
+        world.ask(request(Kind.REGISTER, master.id).setAddress(master.address));
+        for (int request = 0; request < 4; request++) {
+            code(Kind.ASK_FOR_ELECTION, master.id);
+            assertStaysFor(5_000);
+        }
+    }
+
+    @Test
+    void aMemberThatWasWipedIsNotAwaited() {
+        master.kill();
+        restartWith(slave, 0);
+        world.pass(8_000);
+        slave.kill();
+        restartWith(master, 10);
+        world.pass(30_000);
+
+        assertThat(master.isElectedMaster()).isTrue();
+    }
+
+    @Test
+    void whereTheNodesHaveNeverHeardTheMasterTheSlavesOwnHeartbeatsCount() {
+        master.state = State.PAUSED;
+        world.restartNodes();
+        world.pass(3_000);
+        slave.log.keepFirst(10);
+
+        assertStaysFor(60_000);
     }
 
     @Test
@@ -152,7 +210,7 @@ class ShrunkLogTest extends GroupScenario {
         restartWith(master, 10);
 
         assertReplacedBetween(0, 12_000);
-        assertThat(group.row().status().reason()).contains("shorter than it was");
+        assertThat(group.row().status().reason()).contains("it lacked confirmed messages");
     }
 
     @Test

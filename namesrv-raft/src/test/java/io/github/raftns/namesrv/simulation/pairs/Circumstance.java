@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
 import io.github.raftns.namesrv.simulation.failover.ModelBroker;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ enum Circumstance {
     ENDED_UNPROBED,
     /** The broker is down, hangs, lags or shuts down, or did just now. It is a slave, or others wait for a role. */
     REPLICA_IS_ABSENT,
+    /** The broker is a slave that hangs, under a master that was not the first. */
+    SLAVE_HANGS_AFTER_FAILOVER,
     /** The broker works and waits for a role. */
     HAS_NO_ROLE,
     /**
@@ -47,6 +50,11 @@ enum Circumstance {
      * its log.
      */
     LOG_HAS_SHRUNK,
+    /**
+     * The broker works, its name has no working master, and a replica that is down may have confirmed messages which it
+     * lacks.
+     */
+    LACKS_CONFIRMED_MESSAGES,
     /** The broker has just started or resumed, and only its heartbeats show whether it runs. */
     HEARTBEATS_ARE_NEW,
     /**
@@ -60,6 +68,8 @@ enum Circumstance {
     REPLACED_WHERE_STOCK_COULD_NOT,
     /** A master was replaced while it worked, because a link of it was cut or the election was committed late. */
     REPLACED_WHILE_WORKING,
+    /** A master was replaced while it hung and a link of it was cut, so it may resume and not learn of that. */
+    REPLACED_WHILE_HUNG_AND_CUT_OFF,
     /** A restarted master lost an election because its log was shorter, though the winner may just have cut its own. */
     REPLACED_BY_LONGER_LOG,
     /** A master that had lost the end of its log was elected again while a slave with a longer one was down. */
@@ -117,8 +127,17 @@ enum Circumstance {
                 (!host.works() || broker.copiesNothing || host.resumedMillis > now - RECENT_MILLIS)
                         && !broker.group.hasFixedRoles
                         && isAwaited(side, host);
+            case SLAVE_HANGS_AFTER_FAILOVER -> host.hangs() && !host.wasMaster && broker.epoch() > 1;
             case HAS_NO_ROLE -> host.works() && !broker.hasRole() && !broker.group.hasFixedRoles;
             case LOG_HAS_SHRUNK -> hasStayedEmpty(host, now) || broker.group.lacksMasterSinceCut;
+            case LACKS_CONFIRMED_MESSAGES ->
+                broker.group == side.group
+                        && !broker.group.hasFixedRoles
+                        && host.works()
+                        && side.master().isEmpty()
+                        && !side.replicas().stream().allMatch(BrokerHost::works)
+                        && ((host.hasLostMessages && !broker.hasRole())
+                                || broker.group.messagesMissingAt(List.of(broker)) > 0);
             case HEARTBEATS_ARE_NEW ->
                 ADDRESS_SHOWS_NOTHING.holds(side, host) && host.returnedMillis > now - RECENT_MILLIS;
             case WINNER_IS_DOWN -> !host.works() && isSoleWinner(broker, side.servers.election(broker.group.name));

@@ -35,6 +35,7 @@ final class ControllerProtocol {
         fields.put("brokerAddr", heartbeat.getAddress());
         fields.put("epoch", Integer.toString(heartbeat.getEpoch()));
         fields.put("maxOffset", Long.toString(heartbeat.getMaxOffset()));
+        fields.put("confirmOffset", Long.toString(heartbeat.getConfirmOffset()));
         fields.put("heartbeatTimeoutMills", Long.toString(heartbeat.getTimeoutMillis()));
         return new IncomingRequest(RequestCode.HEARTBEAT, fields, EncodedBody.EMPTY);
     }

@@ -82,12 +82,28 @@ enum FailoverBug {
             heartbeats((sender, heartbeat) ->
                     heartbeat.setMaxOffset(sender.group.brokers.get(0).logLength()))),
 
-    /** A starting replica announces no timeout, so nobody waits for the others of its group. */
+    /** A starting replica announces no timeout and confirms nothing, so nobody waits for the others of its group. */
     NO_WAIT_FOR_ABSENT_REPLICA(
             Kind.MESSAGES_LOST,
             "1,GROUP_OF_TWO,ALL_IN_SYNC,busy,DIRECT,DISK_SLOW,50000,EVERYTHING_LOSES_POWER",
-            heartbeats((sender, heartbeat) -> sender.hasRole() ? heartbeat : heartbeat.setTimeoutMillis(1))),
+            heartbeats((sender, heartbeat) ->
+                    sender.hasRole() ? heartbeat : heartbeat.setTimeoutMillis(1).setConfirmOffset(0))),
 
+    /** No slave's log seems to grow, so a master that is cut off is replaced while it takes messages. */
+    FEEDING_MASTER_IS_REPLACED(
+            Kind.AVOIDABLE_LOSS,
+            "1,GROUP_OF_TWO,ALL_CONNECTED,busy,DROPPED,MASTER_CUT_OFF,2500,MASTER_REFUSED",
+            heartbeats((sender, heartbeat) -> heartbeat.setMaxOffset(1))),
+    /** Nothing seems confirmed, so a slave that lags is elected. */
+    LAGGING_SLAVE_IS_ELECTED(
+            Kind.AVOIDABLE_LOSS,
+            "1,GROUP_OF_TWO,MASTER_ALONE,busy,DIRECT,SLAVE_LAGS,4000,MASTER_KILLED",
+            heartbeats((sender, heartbeat) -> heartbeat.setConfirmOffset(0))),
+    /** The same for a master that has lost the end of its log. */
+    SHORTENED_MASTER_IS_ELECTED(
+            Kind.AVOIDABLE_LOSS,
+            "1,GROUP_OF_TWO,ALL_IN_SYNC,idle,DIRECT,SLAVE_KILLED,400,MASTER_LOSES_END_OF_LOG",
+            heartbeats((sender, heartbeat) -> heartbeat.setConfirmOffset(0))),
     /** The first master's log looks a little shorter when it asks for a role. */
     RETURNING_MASTER_LOSES_TIE(
             Kind.METADATA_LOST,

@@ -21,6 +21,8 @@ record Finding(
         LIVE_BROKER_NOT_ROUTED(2_000),
         /** The acknowledged messages that the last master lacks. A master takes one each second. */
         MESSAGES_LOST(10),
+        /** The same messages, if an election lost them although the nodes had heard of the danger. */
+        AVOIDABLE_LOSS(0),
         /** The seconds of changes to consumer offsets and topics that the last master lacks. */
         METADATA_LOST(15),
 

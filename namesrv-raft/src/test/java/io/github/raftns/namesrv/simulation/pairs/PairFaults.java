@@ -57,13 +57,8 @@ final class PairFaults {
         side.links.cut(fault, any -> true, any -> true, lasting(500, 3_500, 7_000, 14_000, 30_000), random);
     }
 
-    void cutOffMaster() {
-        side.links.cut(
-                BrokerLinks.Fault.DROPPED,
-                side.firstMaster()::equals,
-                any -> true,
-                lasting(3_500, 7_000, 14_000, 30_000),
-                random);
+    void cutOffMaster(BrokerLinks.Fault fault) {
+        side.links.cut(fault, side.firstMaster()::equals, any -> true, lasting(3_500, 7_000, 14_000, 30_000), random);
     }
 
     void cutOneLinkOfMaster(BrokerLinks.Fault fault) {

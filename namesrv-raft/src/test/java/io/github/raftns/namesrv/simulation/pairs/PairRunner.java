@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 public final class PairRunner {
     private static final int FAILURES_SHOWN = 40;
 
+    /** Says in how many cases each exception occurred, and each cause of a loss. */
+    record Counts(Map<KnownException, Integer> exceptions, Map<LossCause, Integer> losses) {}
+
     private final Map<KnownException, Integer> exceptions = new ConcurrentSkipListMap<>();
+    private final Map<LossCause, Integer> losses = new ConcurrentSkipListMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     private PairRunner() {}
 
-    /**
-     * Returns in how many cases each exception occurred.
-     *
-     * @throws AssertionError naming the cases that failed
-     */
-    static Map<KnownException, Integer> play(List<Case> cases) {
+    /** @throws AssertionError naming the cases that failed */
+    static Counts play(List<Case> cases) {
         return play(cases, false);
     }
 
@@ -35,10 +35,11 @@ public final class PairRunner {
      * @throws IllegalArgumentException if the text is no case
      */
     public static String replay(String text) {
-        return "The case has passed. Findings that KnownException allows: " + play(List.of(Case.parse(text)), true);
+        return "The case has passed. Findings that KnownException allows: "
+                + play(List.of(Case.parse(text)), true).exceptions();
     }
 
-    private static Map<KnownException, Integer> play(List<Case> cases, boolean trace) {
+    private static Counts play(List<Case> cases, boolean trace) {
         PairRunner runner = new PairRunner();
         return LoggedErrors.heardDuring(() -> {
             cases.parallelStream().forEach(each -> runner.judge(each, trace));
@@ -58,16 +59,17 @@ public final class PairRunner {
                 KnownException.of(finding).ifPresentOrElse(needed::add, () -> failures.add(played + ": " + finding));
             }
             needed.forEach(exception -> exceptions.merge(exception, 1, Integer::sum));
+            run.lossCause().ifPresent(cause -> losses.merge(cause, 1, Integer::sum));
         } catch (Violation | AssertionError broken) {
             failures.add(played + ": " + broken.getMessage());
         }
     }
 
-    private Map<KnownException, Integer> result() {
+    private Counts result() {
         if (!failures.isEmpty()) {
             throw new AssertionError("findings: " + failures.size() + ". 'tools/sim --pair CASE' replays a case.\n"
                     + failures.stream().sorted().limit(FAILURES_SHOWN).collect(Collectors.joining("\n")));
         }
-        return exceptions;
+        return new Counts(exceptions, losses);
     }
 }

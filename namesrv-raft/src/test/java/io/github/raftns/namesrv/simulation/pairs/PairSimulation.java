@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -75,6 +76,13 @@ final class PairSimulation {
             compareLosses();
         }
         return findings;
+    }
+
+    /** Returns why raftns has lost messages in the case that was played, if it has. */
+    Optional<LossCause> lossCause() {
+        return played.setup().hasFixedRoles() || lostMessages(raftns) == 0
+                ? Optional.empty()
+                : Optional.of(nodes.losses.cause().orElseThrow(() -> new AssertionError("a loss has no known cause")));
     }
 
     /** The master starts before its slaves, and all end up in sync, with acknowledged messages and metadata. */
@@ -182,6 +190,9 @@ final class PairSimulation {
             compareLoss(Kind.MESSAGES_LOST, lostMessages(raftns), 0, Set.of());
         } else {
             compareLoss(Kind.MESSAGES_LOST, lostMessages(raftns), lostMessages(stock), circumstances);
+        }
+        if (nodes.losses.ignoredADanger()) {
+            compareLoss(Kind.AVOIDABLE_LOSS, lostMessages(raftns), 0, Set.of());
         }
         compareLoss(Kind.METADATA_LOST, lostMetadata(raftns), lostMetadata(stock), circumstances);
         if (raftns.violations.contains(ModelGroup.ONE_PROCESS_PER_EPOCH)) {

@@ -28,6 +28,8 @@ class PairSimulationE2E {
             Case.parse("3,GROUP_OF_THREE,MASTER_ALONE,idle,REJECTED,EVERYTHING_REBOOTS,80000,MASTER_HANGS,5"),
             KnownException.DELAYED_HEARTBEAT,
             Case.parse("3,GROUP_OF_THREE,MASTER_ALONE,idle,DIRECT,NODE_PAUSES,4000,SLAVE_KILLED_WITH_ADDRESS,5"),
+            KnownException.HUNG_SLAVE_HAD_REJOINED,
+            Case.parse("3,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,MASTER_RESTARTS,12000,SLAVE_HANGS,1"),
             KnownException.LATE_ENTRY,
             Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,MASTER_CUT_OFF,5500,DISK_SLOW,1"));
 
@@ -36,25 +38,32 @@ class PairSimulationE2E {
         List<Case> cases = new ArrayList<>(cases(Math.floorMod(Long.getLong("raftns.seed", 1), 1_000_000_000)));
         cases.addAll(RARE.values());
 
-        Map<KnownException, Integer> exceptions = PairRunner.play(cases);
+        PairRunner.Counts counts = PairRunner.play(cases);
 
-        System.out.println("cases of each exception: " + exceptions);
-        assertThat(exceptions).as("each exception must occur, or be deleted").containsKeys(KnownException.values());
-        assertUsualCounts(exceptions, cases.size());
+        System.out.println("cases of each exception, and of each cause of a loss: " + counts);
+        assertThat(counts.exceptions())
+                .as("each exception must occur, or be deleted")
+                .containsKeys(KnownException.values());
+        assertUsualCounts(counts, cases.size());
     }
 
     static List<Case> cases(int round) {
         return Case.everyPair(SETUPS, round);
     }
 
-    /** Allows four standard deviations of a rare event, and one case, around each exception's share of a full run. */
-    static void assertUsualCounts(Map<KnownException, Integer> exceptions, int played) {
-        int events = PairEvent.values().length;
+    static void assertUsualCounts(PairRunner.Counts counts, int played) {
         for (KnownException known : KnownException.values()) {
-            double usual = (double) known.cases * played / (events * events * SETUPS);
-            assertThat((double) exceptions.getOrDefault(known, 0))
-                    .as("the cases of %s", known)
-                    .isCloseTo(usual, within(4 * Math.sqrt(usual) + 1));
+            assertUsualCount(known, counts.exceptions().getOrDefault(known, 0), known.cases, played);
         }
+        for (LossCause cause : LossCause.values()) {
+            assertUsualCount(cause, counts.losses().getOrDefault(cause, 0), cause.cases, played);
+        }
+    }
+
+    /** Allows four standard deviations of a rare event, and one case, around its share of a full run. */
+    private static void assertUsualCount(Enum<?> what, int count, int inFullRun, int played) {
+        int events = PairEvent.values().length;
+        double usual = (double) inFullRun * played / (events * events * SETUPS);
+        assertThat((double) count).as("the cases of %s", what).isCloseTo(usual, within(4 * Math.sqrt(usual) + 1));
     }
 }

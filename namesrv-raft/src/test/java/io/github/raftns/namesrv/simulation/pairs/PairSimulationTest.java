@@ -35,19 +35,20 @@ class PairSimulationTest {
                 "3,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,SLAVE_STOPS,150,MASTER_STOPS",
                 "1,PLAIN_PAIR,MASTER_ALONE,idle,DIRECT,NODE_PAUSES,8000,MOST_BROKERS_KILLED_WITH_ADDRESSES",
                 "3,PLAIN_PAIR,ALL_IN_SYNC,idle,DIRECT,MASTER_HANGS,25000,SLAVE_RESTARTS_EMPTY",
-                "3,PLAIN_PAIR,ALL_IN_SYNC,busy,DIRECT,MASTER_KILLED,750,SLAVE_KILLED");
+                "3,PLAIN_PAIR,ALL_IN_SYNC,busy,DIRECT,MASTER_KILLED,750,SLAVE_KILLED",
+                "3,GROUP_OF_TWO,MASTER_ALONE,busy,DIRECT,SLAVE_LAGS,5500,MASTER_KILLED");
         List<Case> cases = Stream.concat(events, Stream.of(FailoverBug.values()).map(bug -> bug.events))
                 .flatMap(each -> roundsOf(each).stream())
                 .toList();
 
-        assertThat(PairRunner.play(cases))
+        assertThat(PairRunner.play(cases).exceptions())
                 .doesNotContainKeys(KnownException.WINNER_FAILS, KnownException.DEATH_THAT_NO_NODE_SAW);
     }
 
     @Test
     void theRareExceptionsStillOccur() {
-        PairSimulationE2E.RARE.forEach(
-                (known, played) -> assertThat(PairRunner.play(List.of(played))).containsKey(known));
+        PairSimulationE2E.RARE.forEach((known, played) ->
+                assertThat(PairRunner.play(List.of(played)).exceptions()).containsKey(known));
     }
 
     @Test

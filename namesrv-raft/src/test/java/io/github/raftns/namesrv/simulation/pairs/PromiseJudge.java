@@ -67,6 +67,9 @@ final class PromiseJudge {
             report(Kind.LIVE_MASTER_DEPOSED, former);
         }
         Circumstance.ofElection(side, former, elected).ifPresent(ofElections::add);
+        if (former.hangs() && !side.links.reachesAServer(former)) {
+            ofElections.add(Circumstance.REPLACED_WHILE_HUNG_AND_CUT_OFF);
+        }
     }
 
     private boolean isLiveMaster(BrokerHost host) {

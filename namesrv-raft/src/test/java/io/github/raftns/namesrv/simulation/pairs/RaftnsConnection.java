@@ -23,8 +23,10 @@ final class RaftnsConnection implements Connection {
     private final Channel channel;
     private final ModelBroker broker;
     private final Tampering tampering;
+    private final LossJudge losses;
 
-    RaftnsConnection(Channel channel, ModelBroker broker, Tampering tampering) {
+    RaftnsConnection(Channel channel, ModelBroker broker, Tampering tampering, LossJudge losses) {
+        this.losses = losses;
         this.channel = channel;
         this.broker = broker;
         this.tampering = tampering;
@@ -71,7 +73,10 @@ final class RaftnsConnection implements Connection {
 
     @Override
     public void heartbeat(FailoverHeartbeat heartbeat) {
-        channel.send(ControllerProtocol.encode(tampering.heartbeat(broker, heartbeat)), null);
+        channel.send(
+                ControllerProtocol.encode(tampering.heartbeat(broker, heartbeat)),
+                () -> losses.heard(channel.node().number(), heartbeat),
+                null);
     }
 
     /** A node that names a controller names itself. */
@@ -79,6 +84,7 @@ final class RaftnsConnection implements Connection {
     public void findController(Consumer<OptionalInt> reply) {
         channel.send(
                 ControllerProtocol.FIND_LEADER,
+                () -> {},
                 response -> reply.accept(
                         ControllerProtocol.namesLeader(response)
                                 ? OptionalInt.of(channel.node().number())
@@ -89,6 +95,7 @@ final class RaftnsConnection implements Connection {
     public void ask(FailoverRequest request, Consumer<FailoverReply> reply) {
         channel.send(
                 ControllerProtocol.encode(tampering.request(broker, request)),
+                () -> {},
                 response ->
                         reply.accept(tampering.reply(broker, request, ControllerProtocol.decode(request, response))));
     }

@@ -36,6 +36,8 @@ final class RaftnsServers implements Servers {
 
     private record KnownRoute(RouteView view, Map<String, Listing> brokers) {}
 
+    final LossJudge losses;
+
     private final Side side;
     private final Tampering tampering;
     private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -48,6 +50,7 @@ final class RaftnsServers implements Servers {
     RaftnsServers(Side side, Tampering tampering) {
         this.side = side;
         this.tampering = tampering;
+        losses = new LossJudge(side);
         List<Member> members = IntStream.range(0, side.setup.nodes())
                 .mapToObj(SimulatedNode::member)
                 .toList();
@@ -118,6 +121,7 @@ final class RaftnsServers implements Servers {
     public boolean kill(int server) {
         boolean wasUp = nodes.get(server).isUp();
         nodes.get(server).crash();
+        losses.restarted(server);
         return wasUp;
     }
 
@@ -162,7 +166,10 @@ final class RaftnsServers implements Servers {
         SimulatedNode node = nodes.get(server);
         RequestHandler handler = port == Port.CONTROLLER ? node.controllerPort() : node.remotingPort();
         return new RaftnsConnection(
-                new Channel(connections++, side.network, broker, node, handler), broker.host().broker, tampering);
+                new Channel(connections++, side.network, broker, node, handler),
+                broker.host().broker,
+                tampering,
+                losses);
     }
 
     @Override
@@ -199,7 +206,14 @@ final class RaftnsServers implements Servers {
 
     private void applied(SimulatedNode node) {
         if (node.views().view().at().index().compareTo(committed.at().index()) > 0) {
+            FailoverGroup.Roles before =
+                    committed.failoverGroup(side.group.name).roles();
             committed = node.views().view();
+            FailoverGroup group = committed.failoverGroup(side.group.name);
+            if (group.roles().masterEpoch() > before.masterEpoch()) {
+                long ageMillis = node.time().millis() - group.status().sinceMillis();
+                losses.elected(before, group.roles().master(), side.millis() - ageMillis);
+            }
             listener.accept(raft.entries().get(node.applied() - 1).command(), route(committed, ModelGroup.TOPIC));
         }
     }
