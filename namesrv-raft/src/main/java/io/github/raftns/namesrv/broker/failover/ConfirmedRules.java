@@ -58,14 +58,15 @@ final class ConfirmedRules {
                 .map(StartingReplicas.Start::sinceMillis)
                 .or(() -> facts.contact(master).map(ReplicaContact::ageMillis))
                 .orElse(0L);
+        if (!facts.storesConfirmedOffset() || awayMillis < 2 * facts.timeoutMillis(master)) {
+            return Optional.empty();
+        }
         FailoverGroup.Roles roles = facts.row().roles();
         long offset = roles.inSync().stream()
                 .mapToLong(id -> requiredOffset(facts, id))
                 .max()
                 .orElse(0);
-        return facts.storesConfirmedOffset()
-                        && awayMillis >= 2 * facts.timeoutMillis(master)
-                        && offset > roles.confirmedOffset()
+        return offset > roles.confirmedOffset()
                 ? Optional.of(new FailoverChange(
                         EventKind.REPLICAS_CHANGED,
                         facts.row().with(roles.confirmedUpTo(offset)),
