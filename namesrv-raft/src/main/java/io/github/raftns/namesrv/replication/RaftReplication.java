@@ -250,7 +250,7 @@ public final class RaftReplication implements AutoCloseable {
         appliedBytes = loop::appliedBytes;
         toClose.push(snapshotWorker::shutdown);
         startNode(loop, leaderApi, queryHandler, failover);
-        ReplayBound replay = new ReplayBound(
+        SnapshotTrigger replay = new SnapshotTrigger(
                 indexes::applied,
                 loop::appliedBytes,
                 snapshots::latest,

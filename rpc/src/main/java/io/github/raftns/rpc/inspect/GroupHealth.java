@@ -98,14 +98,14 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         return new GroupFinding(
                 GroupFinding.Kind.NO_MASTER,
                 group.getName() + " has no live master.",
-                aboutFeedingMaster()
+                aboutReplicatingMaster()
                         .or(this::aboutShrunkLogs)
                         .or(() -> unheardMaster().map(this::aboutUnheardMaster))
                         .orElseGet(this::howToGetAMaster));
     }
 
-    private Optional<String> aboutFeedingMaster() {
-        return group.getMasterFeedsSlave()
+    private Optional<String> aboutReplicatingMaster() {
+        return group.getMasterReplicates()
                 ? Optional.of("The nodes do not hear " + group.getMasterAddress()
                         + ", but it still sends messages to a slave, so"
                         + " replacing it would lose messages. Repair its connection to the nodes, or stop it."

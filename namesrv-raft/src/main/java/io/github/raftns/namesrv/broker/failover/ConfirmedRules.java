@@ -30,17 +30,19 @@ final class ConfirmedRules {
 
     /** Returns whether this replica's election waits, without a limit, for a member that may have what it lacks. */
     static boolean awaitsLongerLog(GroupFacts facts, long id) {
-        boolean isLengthUnknown = facts.isStarting(id) && !isBack(facts, id) && requiredOffset(facts, id) > 0;
+        boolean isLengthUnknown =
+                facts.isStarting(id) && !hasReportedItsOffset(facts, id) && requiredOffset(facts, id) > 0;
         return (lacksMessages(facts, id) || isLengthUnknown)
                 && !facts.uncleanAllowed()
                 && facts.row().roles().inSync().stream()
-                        .anyMatch(member -> member != id && !isWiped(facts, member) && !isBack(facts, member));
+                        .anyMatch(member ->
+                                member != id && !isWiped(facts, member) && !hasReportedItsOffset(facts, member));
     }
 
     /**
      * Returns whether a replica takes part in the election, and its present process has shown the length of its log.
      */
-    private static boolean isBack(GroupFacts facts, long id) {
+    private static boolean hasReportedItsOffset(GroupFacts facts, long id) {
         return facts.isAlive(id)
                 && facts.start(id)
                         .map(start -> facts.contact(id).orElseThrow().ageMillis()
@@ -49,16 +51,16 @@ final class ConfirmedRules {
     }
 
     /**
-     * Stores the confirmed offset of a master that stays away, since the nodes forget heartbeats when they restart, and
-     * after ten minutes. Any ordinary failover is over by then, and so is not delayed by this write.
+     * Stores the confirmed offset of a master that stays down or unreachable, since the nodes forget heartbeats when
+     * they restart, and after ten minutes. Any ordinary failover is over by then, and so is not delayed by this write.
      */
     static Optional<FailoverChange> store(GroupFacts facts) {
         long master = facts.master();
-        long awayMillis = facts.start(master)
+        long downMillis = facts.start(master)
                 .map(StartingReplicas.Start::sinceMillis)
                 .or(() -> facts.contact(master).map(ReplicaContact::ageMillis))
                 .orElse(0L);
-        if (!facts.storesConfirmedOffset() || awayMillis < 2 * facts.timeoutMillis(master)) {
+        if (!facts.storesConfirmedOffset() || downMillis < 2 * facts.timeoutMillis(master)) {
             return Optional.empty();
         }
         FailoverGroup.Roles roles = facts.row().roles();
@@ -70,7 +72,7 @@ final class ConfirmedRules {
                 ? Optional.of(new FailoverChange(
                         EventKind.REPLICAS_CHANGED,
                         facts.row().with(roles.confirmedUpTo(offset)),
-                        "its master is away, and a successor needs the messages up to offset " + offset))
+                        "its master is down or unreachable, and a successor needs the messages up to offset " + offset))
                 : Optional.empty();
     }
 
@@ -80,8 +82,8 @@ final class ConfirmedRules {
     }
 
     /**
-     * The slaves' heartbeats count too, since a master that was cut off has fed them unheard. Those of a running slave
-     * count only if nothing is known of the master, because it may just have dropped a part of a message.
+     * The slaves' heartbeats count too, since a master that was cut off has replicated to them unheard. Those of a
+     * running slave count only if nothing is known of the master, because it may just have dropped a part of a message.
      */
     private static long confirmedOffset(GroupFacts facts, ToLongFunction<ConfirmedOffset> which) {
         long stored = facts.row().roles().confirmedOffset();

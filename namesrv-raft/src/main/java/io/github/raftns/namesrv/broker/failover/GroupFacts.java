@@ -196,7 +196,8 @@ record GroupFacts(
                 .setReason(group.followsRegistrations() ? "" : group.status().reason())
                 .setSinceMillis(group.status().sinceMillis())
                 .setLacksMaster(!group.isHeld() && master == master() && (isMasterMissing() || isStarting(master)));
-        status.setMasterFeedsSlave(status.getLacksMaster() && !isStarting(master) && FeedingRules.feedsASlave(this));
+        status.setMasterReplicates(
+                status.getLacksMaster() && !isStarting(master) && UnheardMasterRules.replicatesToASlave(this));
         boolean awaitsElection = !group.isHeld() && group.roles().equals(row.roles()) && !isRunning(master);
         group.replicas().forEach((id, replica) -> {
             FailoverStatus.Replica.Builder described = status.addReplicasBuilder()
@@ -205,8 +206,9 @@ record GroupFacts(
                     .setInSync(group.roles().inSync().contains(id))
                     .setAlive(isAliveAt(id, replica.address()))
                     .setStarting(isStarting(id));
-            if (awaitsElection && described.getInSync() && isPresent(id) && ConfirmedRules.lacksMessages(this, id)) {
-                described.setLogShrunk(true).setLostBytes(ConfirmedRules.missingBytes(this, id));
+            if (awaitsElection && described.getInSync() && isPresent(id)) {
+                long missingBytes = ConfirmedRules.missingBytes(this, id);
+                described.setLogShrunk(missingBytes > 0).setLostBytes(missingBytes);
             }
             if (isAlive(id) && isAlive(master)) {
                 described.setLagBytes(Math.max(0, offset(master) - offset(id)));

@@ -67,7 +67,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                 .or(() -> endedUnheard(facts, probe)
                         .filter(failure -> witnessed)
                         .or(() -> timedOut(facts, probe, witnessMillis))
-                        .filter(failure -> !FeedingRules.feedsASlave(facts)));
+                        .filter(failure -> !UnheardMasterRules.replicatesToASlave(facts)));
     }
 
     /** A live broker also closes its connection, as does a proxy that reloads, so a close needs a second sign. */
@@ -75,7 +75,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         return facts.contact(facts.master())
                 .filter(ReplicaContact::isDisconnected)
                 .filter(contact -> hasUnregistered(facts)
-                        || !FeedingRules.mayFeedAfterClose(facts, contact, probe == Probe.REFUSED))
+                        || !UnheardMasterRules.mayReplicateAfterClose(facts, contact, probe == Probe.REFUSED))
                 .flatMap(contact -> {
                     long closedMillis = contact.disconnectedMillis().orElseThrow();
                     return signOfEnd(facts, probe, closedMillis, witnessed)

@@ -176,7 +176,7 @@ class EndedMasterTest extends GroupScenario {
     }
 
     @Test
-    void itIsLeftToFeedASlaveThatIsBehind() {
+    void itIsLeftToReplicateToASlaveThatIsBehind() {
         slave.copiesNothing = true;
         world.pass(3_000);
         master.beginShutdown();

@@ -95,6 +95,7 @@ final class FailoverWorld extends ModelWorld {
 
     FailoverWorld(Random random, int featureLevel) {
         super(random);
+        time.every(Duration.ofSeconds(1), () -> groups.forEach(ModelGroup::observeRoutes));
         this.featureLevel = featureLevel;
         found(List.of());
     }

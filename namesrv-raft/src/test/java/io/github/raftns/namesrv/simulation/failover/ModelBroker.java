@@ -139,7 +139,7 @@ public final class ModelBroker {
         inSyncEpoch = 0;
     }
 
-    /** It unregisters and closes its port, but sends heartbeats and feeds its slaves until it is killed. */
+    /** It unregisters and closes its port, but sends heartbeats and replicates to its slaves until it is killed. */
     public CompletionStage<Void> beginShutdown() {
         shutsDown = true;
         return client.unregister(registration().identity()).thenRun(() -> listens = false);
@@ -196,7 +196,7 @@ public final class ModelBroker {
     }
 
     /** Returns whether it is cut off from a node, and yet has a slave that copies from it. */
-    boolean feedsUnheard() {
+    boolean replicatesUnheard() {
         return !cutFrom.isEmpty() && caughtUpAtSecond.keySet().stream().anyMatch(ModelBroker::copies);
     }
 

@@ -43,6 +43,7 @@ public final class ModelGroup {
     private final ModelWorld world;
     private final BitSet acknowledged = new BitSet();
     private final BitSet metadataChanges = new BitSet();
+    private long masterRegisteredMillis;
 
     public ModelGroup(ModelWorld world, String name, BrokerSettings settings) {
         this.world = world;
@@ -144,6 +145,20 @@ public final class ModelGroup {
         return missing;
     }
 
+    /** Call it at least once a second, if {@link #checkMaster} is to be called. */
+    void observeRoutes() {
+        if (row().masterAddress()
+                .filter(address -> world.view().hasBrokerAt(name, address))
+                .isPresent()) {
+            masterRegisteredMillis = world.millis();
+        }
+    }
+
+    /** The election waits for 45 s after such a master has left the routes, and then takes up to a timeout. */
+    private boolean isAwaited(ModelBroker master) {
+        return master.replicatesUnheard() && world.millis() - masterRegisteredMillis < 55_000;
+    }
+
     /** Call it after a long time without a fault, and with a leader. */
     void checkMaster() {
         boolean canHaveOne = brokers.stream()
@@ -153,7 +168,7 @@ public final class ModelGroup {
         boolean hasOne = brokers.stream()
                 .anyMatch(broker -> broker.state == ModelBroker.State.RUNNING
                         && broker.isElectedMaster()
-                        && (routedMaster().equals(Optional.of(broker.address)) || broker.feedsUnheard()));
+                        && (routedMaster().equals(Optional.of(broker.address)) || isAwaited(broker)));
         if (canHaveOne && !hasOne) {
             world.violations.add(GETS_A_MASTER);
         }

@@ -90,7 +90,7 @@ enum FailoverBug {
                     sender.hasRole() ? heartbeat : heartbeat.setTimeoutMillis(1).setConfirmOffset(0))),
 
     /** No slave's log seems to grow, so a master that is cut off is replaced while it takes messages. */
-    FEEDING_MASTER_IS_REPLACED(
+    REPLICATING_MASTER_IS_REPLACED(
             Kind.AVOIDABLE_LOSS,
             "1,GROUP_OF_TWO,ALL_CONNECTED,busy,DROPPED,MASTER_CUT_OFF,2500,MASTER_REFUSED",
             heartbeats((sender, heartbeat) -> heartbeat.setMaxOffset(1))),

@@ -42,7 +42,7 @@ enum PairEvent {
     BROKERS_REFUSED(faults -> faults.cutAllLinks(BrokerLinks.Fault.REFUSED)),
     BROKERS_CUT_OFF(faults -> faults.cutAllLinks(BrokerLinks.Fault.DROPPED)),
     MASTER_CUT_OFF(faults -> faults.cutOffMaster(BrokerLinks.Fault.DROPPED)),
-    /** Its closes arrive, and it goes on feeding its slaves. */
+    /** Its closes arrive, and it goes on replicating to its slaves. */
     MASTER_REFUSED(faults -> faults.cutOffMaster(BrokerLinks.Fault.REFUSED)),
     MASTER_CUT_FROM_ONE_NODE(faults -> faults.cutOneLinkOfMaster(BrokerLinks.Fault.DROPPED)),
     MASTER_REJECTED_AT_ONE_NODE(faults -> faults.cutOneLinkOfMaster(BrokerLinks.Fault.REJECTED));

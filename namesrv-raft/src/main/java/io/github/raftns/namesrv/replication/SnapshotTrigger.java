@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The timer thread polls and owns the state, except that the end of a snapshot clears a flag.
  */
-final class ReplayBound {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplayBound.class);
+final class SnapshotTrigger {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     /** About a second of replay. */
     static final long BYTES_MAX = 256L << 20;
@@ -39,7 +39,7 @@ final class ReplayBound {
      * @param isOutdated says whether the last snapshot must be replaced, however few entries follow it
      * @param take takes a new snapshot
      */
-    ReplayBound(
+    SnapshotTrigger(
             Supplier<LogIndex> applied,
             LongSupplier appliedBytes,
             Supplier<LogIndex> snapshot,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the election when the nodes lose a master that its slave and its producers still reach. */
-class FeedingMasterTest extends GroupScenario {
+class UnheardMasterTest extends GroupScenario {
     private static final List<Integer> ALL_NODES = List.of(0, 1, 2);
 
     @BeforeEach

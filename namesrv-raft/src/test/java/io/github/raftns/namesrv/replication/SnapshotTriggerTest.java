@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class ReplayBoundTest {
+class SnapshotTriggerTest {
     private final ManualTimers timers = new ManualTimers();
     private long index;
     private long bytes;
@@ -17,14 +17,14 @@ class ReplayBoundTest {
 
     @Test
     void aFewLargeEntriesTriggerASnapshotAndAreCountedOnce() {
-        new ReplayBound(() -> new LogIndex(index), () -> bytes, () -> snapshot, () -> false, this::take, 1_000)
+        new SnapshotTrigger(() -> new LogIndex(index), () -> bytes, () -> snapshot, () -> false, this::take, 1_000)
                 .watch(timers);
 
-        apply(ReplayBound.BYTES_MAX - 1);
+        apply(SnapshotTrigger.BYTES_MAX - 1);
         assertThat(snapshot).isEqualTo(LogIndex.NONE);
         apply(1);
         assertThat(snapshot).isEqualTo(new LogIndex(2));
-        apply(ReplayBound.BYTES_MAX - 1);
+        apply(SnapshotTrigger.BYTES_MAX - 1);
         assertThat(snapshot).isEqualTo(new LogIndex(2));
         apply(1);
         assertThat(snapshot).isEqualTo(new LogIndex(4));
@@ -34,7 +34,7 @@ class ReplayBoundTest {
     void anOutdatedSnapshotIsTriedAgainUntilItIsReplaced() {
         AtomicInteger tries = new AtomicInteger();
         index = 1;
-        new ReplayBound(
+        new SnapshotTrigger(
                         () -> new LogIndex(index),
                         () -> bytes,
                         () -> snapshot,
