@@ -520,7 +520,8 @@ groups:
           summary: Two brokers of {{ $labels.job }} claim one name.
           description: >-
             The leader's log names them under event=broker-name-conflict. Unless one broker has just moved to another
-            address, give one of them its own name or id. See "Two brokers claim one name" in the recovery guide.
+            address, give one of them its own name or id. The second gets the name while the first is down, so either
+            may hold unread messages. See "Two brokers claim one name" in the recovery guide.
 
       - alert: RaftnsWritePermissionWiped
         expr: max by (cluster, namespace, job) (raftns_write_masks) > 0

@@ -33,11 +33,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Plays a part of the comparison in which the third of three servers loses its quorum, under stock and under both
- * values of {@code raft.withoutQuorum}. All clients have their default timers, and begin at that server.
+ * Plays a part of the comparison in which the third of three servers loses its quorum, under stock, under the default
+ * of {@code raft.withoutQuorum} and under {@code follow-brokers}. All clients have their default timers, and begin at
+ * that server.
  *
  * <p>Once the node has noticed, the broker moves to another port. Then new producers and consumer groups start, and
- * the fault lasts for three more of their polls.
+ * the fault lasts for four more of their polls.
  */
 final class QuorumRun {
     /** Lists the faults. */
@@ -88,7 +89,7 @@ final class QuorumRun {
     private static final List<Client> CLIENTS = List.of(Client.V4_7_1, Client.V4_9_7, Client.V5_5_1);
     private static final long POLL_PERIOD_MILLIS = 30_000;
     private static final long MARGIN_MILLIS = 10_000;
-    private static final long FAULT_AFTER_MOVE_MILLIS = 3 * POLL_PERIOD_MILLIS;
+    private static final long FAULT_AFTER_MOVE_MILLIS = 4 * POLL_PERIOD_MILLIS;
 
     private final Lab lab;
     private final Fault fault;
@@ -162,22 +163,20 @@ final class QuorumRun {
     }
 
     /**
-     * The guarantees say that no route changes then, so a moved broker would be lost and a new group's retries wait.
+     * This is worse than stock, and docs/limitations.md says so: the node sends its clients away, and they try the lost
+     * nodes before they return.
      */
-    private boolean hasFrozenRoutes(Servers servers) {
-        return fault == Fault.LOST_MAJORITY && servers == Servers.RAFTNS;
+    private long detourMillis(Application application) {
+        return fault == Fault.LOST_MAJORITY && application.servers() == Servers.RAFTNS ? 2 * POLL_PERIOD_MILLIS : 0;
     }
 
     private void moveBrokers() throws InterruptedException {
         sides.values().forEach(QuorumSide::awaitThirdServerWithoutLeader);
-        List<Servers> moving = sides.keySet().stream()
-                .filter(servers -> !hasFrozenRoutes(servers))
-                .toList();
-        for (Servers servers : moving) {
-            sides.get(servers).moveBroker();
+        for (QuorumSide side : sides.values()) {
+            side.moveBroker();
         }
-        for (Servers servers : moving) {
-            sides.get(servers).awaitBrokerAt(servers == Servers.RAFTNS ? 0 : 2);
+        for (QuorumSide side : sides.values()) {
+            side.awaitBrokerAt(2);
         }
         movedMillis = System.currentTimeMillis();
     }
@@ -261,24 +260,17 @@ final class QuorumRun {
                 .min();
     }
 
-    /** Returns whether it has the broker's former address until its next poll. Failed sends count from then on. */
-    private boolean beginsWithFormerAddress(Application application) {
-        return application.kind() == Kind.RUNNING
-                ? !hasFrozenRoutes(application.servers())
-                : startsAtStaleNode(application);
-    }
-
-    /** This is worse than stock, and docs/limitations.md says so: its first route is the cut-off node's. */
-    private boolean startsAtStaleNode(Application application) {
-        return application.kind() == Kind.NEW && application.servers() == Servers.RAFTNS && fault == Fault.CUT_OFF_NODE;
-    }
-
+    /** A running application has the broker's former address until its next poll. Failed sends count from then on. */
     private int failedSends(Application application) {
-        long fromMillis = movedMillis + (beginsWithFormerAddress(application) ? POLL_PERIOD_MILLIS + MARGIN_MILLIS : 0);
+        long fromMillis = application.kind() == Kind.RUNNING ? polledMillis(application) : movedMillis;
         return traffic(application)
                 .begunBetween(fromMillis, Long.MAX_VALUE)
                 .failed()
                 .size();
+    }
+
+    private long polledMillis(Application application) {
+        return movedMillis + POLL_PERIOD_MILLIS + detourMillis(application) + MARGIN_MILLIS;
     }
 
     /** Counts those that were sent after every client had polled again. */
@@ -286,8 +278,7 @@ final class QuorumRun {
         Traffic traffic = traffic(application);
         Map<String, Receipt> reads = traffic.firstReads();
         return traffic.countSince(
-                        movedMillis + POLL_PERIOD_MILLIS + MARGIN_MILLIS,
-                        send -> reads.get(send.id()).millis() - send.endMillis())
+                        polledMillis(application), send -> reads.get(send.id()).millis() - send.endMillis())
                 .of(Counts.Kind.LATE);
     }
 
@@ -320,12 +311,8 @@ final class QuorumRun {
      * Under any server, an application may just miss a registration of the broker, and then waits for its next poll.
      */
     private long firstReadMaxMillis(Application application) {
-        if (application.kind() == Kind.NEW && hasFrozenRoutes(application.servers())) {
-            return Long.MAX_VALUE;
-        }
         long underStock = firstReadMillis(application.underStock()).orElseThrow();
-        long polls =
-                Math.max(underStock, POLL_PERIOD_MILLIS) + (startsAtStaleNode(application) ? POLL_PERIOD_MILLIS : 0);
+        long polls = Math.max(underStock, POLL_PERIOD_MILLIS) + detourMillis(application);
         return Math.min(polls + MARGIN_MILLIS, faultEndMillis - movedMillis);
     }
 

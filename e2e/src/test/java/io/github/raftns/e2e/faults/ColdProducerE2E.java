@@ -172,13 +172,13 @@ final class ColdProducerE2E {
         List<ColdProducers> strangers = strangers(lab, victim.address().toString(), LATE);
         for (ColdProducers some : strangers) {
             some.awaitTries(3, TRIES_TIMEOUT);
-            assertThat(some.tries()).noneMatch(line -> line.startsWith("SENT"));
+            assertThat(some.misled()).isEmpty();
         }
+        awaitSuccesses(strangers); // the owner repeats its registration, and the node follows it
         for (RaftnsNode other : others) {
             other.process().restart();
         }
         cluster.awaitReady(READY_TIMEOUT);
-        awaitSuccesses(strangers);
         return strangers;
     }
 

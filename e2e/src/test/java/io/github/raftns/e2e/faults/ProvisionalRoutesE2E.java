@@ -18,7 +18,6 @@ import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,8 +29,7 @@ final class ProvisionalRoutesE2E {
     @Test
     void aRouteOutlastsAQuorumThatReturnsTooBrieflyForItsRegistration() throws Exception {
         try (Lab lab = Lab.open("provisional-routes")) {
-            RaftnsCluster cluster = RaftnsCluster.start(
-                    lab, 3, new ReadyzLeaderLookup(), Map.of("raft.withoutQuorum", "follow-brokers"));
+            RaftnsCluster cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup());
             cluster.awaitReady(WAIT_LIMIT);
             RaftnsNode node = cluster.nodes().get(0);
             RestartableProcess other = cluster.nodes().get(1).process();

@@ -41,7 +41,7 @@ final class ConfiguredLimits {
                                 config.self().remoting().host(),
                                 config.failover().port()))
                         : Optional.empty(),
-                config.lifecycle().followsBrokers(),
+                config.lifecycle().withoutQuorum(),
                 liveness(config),
                 HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()),
                 ProposalLimits.forHeap(heapBytes, config.tableBytesMax()),

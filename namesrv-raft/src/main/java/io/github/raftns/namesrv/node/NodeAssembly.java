@@ -111,7 +111,7 @@ final class NodeAssembly {
     /** The proposal thread is no worker, so that no write waits for parsing. On a follower it only runs retries. */
     final SystemTime proposalTime;
 
-    /** Provisional routes parse tables and copy the state, so they have their own thread. It starts on first use. */
+    /** Provisional routes parse tables and copy the state, so they have their own thread. */
     final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
     /** Failover has its own thread, so that no election of a master waits for registrations. */
@@ -428,7 +428,7 @@ final class NodeAssembly {
         watchdog.watch("controller", HealthCheck.echo(this::onProposalThread));
         watchdog.watch("failover", HealthCheck.echo(task -> failoverTime.after(Duration.ZERO, task)));
         watchdog.watch("watch", HealthCheck.echo(task -> watchTime.after(Duration.ZERO, task)));
-        if (config.lifecycle().followsBrokers()) {
+        if (config.lifecycle().withoutQuorum().hasProvisionalRoutes()) {
             watchdog.watch("provisional routes", HealthCheck.echo(task -> provisionalTime.after(Duration.ZERO, task)));
         }
         watchdog.watch("apply", HealthCheck.of(replication.work().applying()));

@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.proposal.RowPurger;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
@@ -80,12 +81,11 @@ public final class NodeCore {
      * Says who the node is, and holds its limits.
      *
      * @param controllerAddress where brokers dial its controller port, if it has one
-     * @param followsBrokers whether it serves provisional routes without a quorum
      */
     public record Config(
             NodeInfo node,
             Optional<HostPort> controllerAddress,
-            boolean followsBrokers,
+            WithoutQuorum withoutQuorum,
             LivenessLimits liveness,
             HandlerLimits handlers,
             ProposalLimits proposals,
@@ -201,7 +201,10 @@ public final class NodeCore {
         pauses = new PauseDetector(clock);
         lostBrokers = new LostBrokers(this::events, threads.wallClock()::millis);
         isolation = new IsolationMonitor(
-                raft.leaderAge(), config.handlers().maxStaleness(), config.followsBrokers(), metrics);
+                raft.leaderAge(),
+                config.handlers().maxStaleness(),
+                config.withoutQuorum() == WithoutQuorum.FOLLOW_BROKERS,
+                metrics);
 
         BrokerContacts contacts = new BrokerContacts(clock, this::routedView);
         SharedProber prober = new SharedProber(brokers.prober(), loopLag, clock);
@@ -286,7 +289,7 @@ public final class NodeCore {
                 new WatchManager.Ports(threads.watches(), clock, isolation::isIsolated, metrics),
                 config.watches(),
                 config.handlers().hostSharePercent());
-        provisional = config.followsBrokers()
+        provisional = config.withoutQuorum().hasProvisionalRoutes()
                 ? Optional.of(new ProvisionalRoutes(
                         new ProvisionalRoutes.Ports(
                                 raft.views(),
@@ -297,7 +300,8 @@ public final class NodeCore {
                                 clock,
                                 threads.wallClock()),
                         config.liveness().timeout(),
-                        config.proposals().tableBytesMax()))
+                        config.proposals().tableBytesMax(),
+                        config.withoutQuorum()))
                 : Optional.empty();
     }
 
@@ -403,6 +407,11 @@ public final class NodeCore {
 
     LostBrokers lostBrokers() {
         return lostBrokers;
+    }
+
+    /** Returns empty under {@code keep-routes}. */
+    public Optional<ProvisionalRoutes> provisionalRoutes() {
+        return provisional;
     }
 
     boolean hasProvisionalRoutes() {

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * within {@code raft.serveStaleFor}. Polled on the timer thread.
  */
 final class StaleStart {
-    /** This removes the age limit, for a node that serves provisional routes or cannot write to its disk. */
+    /** This removes the age limit, under {@code follow-brokers} and for a node that cannot write to its disk. */
     static final Duration ANY_AGE = Duration.ofMillis(Long.MAX_VALUE);
 
     private final OptionalLong upToDateAtMillis;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.rpc.model.Printable;
@@ -87,10 +88,10 @@ final class StartupGate {
         return staleCheck;
     }
 
-    /** Lifts the age limit for a node with provisional routes, or one that cannot write and so cannot catch up. */
+    /** Lifts the age limit under {@code follow-brokers}, and for a node that cannot write and so cannot catch up. */
     private Duration oldestStateToServe() {
         Duration configured = parts.config.serveStaleFor();
-        return parts.config.lifecycle().followsBrokers()
+        return parts.config.lifecycle().withoutQuorum() == WithoutQuorum.FOLLOW_BROKERS
                         || (parts.storage.whyUnwritable().isPresent() && !configured.isZero())
                 ? StaleStart.ANY_AGE
                 : configured;

@@ -86,8 +86,7 @@ public final class OutcomeReply {
             case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";
             case UNKNOWN_BROKER -> "there is no such broker";
             case TOO_LARGE -> "the change is too large";
-            case NAME_TAKEN ->
-                "broker names are strict and this one is held until its members leave or" + " their leases end";
+            case NAME_TAKEN -> "another broker has this name, so stop or rename one of them";
             case OVERTAKEN ->
                 "the registration may be older than an unregistration or a restart of its broker, so send it again";
             case FEATURE_LEVEL_TOO_LOW -> "the upgrade of the cluster is not finalized";

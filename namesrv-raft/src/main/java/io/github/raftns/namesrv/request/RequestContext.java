@@ -99,9 +99,9 @@ public final class RequestContext {
         return view;
     }
 
-    /** Returns whether {@link #refreshView} now gives provisional routes, and not the committed ones. */
-    public boolean readsProvisionalRoutes() {
-        return node.areViewsProvisional();
+    /** Returns whether {@link #refreshView} gives provisional routes, and a topic that they lack may be denied. */
+    public boolean knowsAllTopicsWithoutLeader() {
+        return node.knowsAllTopics();
     }
 
     /** Returns which addresses of the brokers the sender gets. */

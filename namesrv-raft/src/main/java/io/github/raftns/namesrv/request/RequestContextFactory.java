@@ -20,7 +20,7 @@ public final class RequestContextFactory {
     private final String nodeId;
     private final AddressView addresses;
     private final Supplier<RouteView> views;
-    private final BooleanSupplier areViewsProvisional;
+    private final BooleanSupplier knowsAllTopics;
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
     private final MonotonicClock clock;
@@ -41,7 +41,7 @@ public final class RequestContextFactory {
             String nodeId,
             AddressView addresses,
             Supplier<RouteView> views,
-            BooleanSupplier areViewsProvisional,
+            BooleanSupplier knowsAllTopics,
             LeadershipWatch leadership,
             LeaderAge leaderAge,
             MonotonicClock clock,
@@ -49,7 +49,7 @@ public final class RequestContextFactory {
         this.nodeId = nodeId;
         this.addresses = addresses;
         this.views = views;
-        this.areViewsProvisional = areViewsProvisional;
+        this.knowsAllTopics = knowsAllTopics;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
         this.clock = clock;
@@ -61,17 +61,21 @@ public final class RequestContextFactory {
         return new RequestContext(call, this, access, currentView());
     }
 
-    /** Returns a factory whose contexts read other views, which may have provisional routes. */
-    public RequestContextFactory reading(Supplier<RouteView> other, BooleanSupplier areProvisional) {
-        return new RequestContextFactory(nodeId, addresses, other, areProvisional, leadership, leaderAge, clock, timer);
+    /**
+     * Returns a factory whose contexts read other views, which may have provisional routes.
+     *
+     * @param complete says whether those views have every topic although this node has no leader
+     */
+    public RequestContextFactory reading(Supplier<RouteView> other, BooleanSupplier complete) {
+        return new RequestContextFactory(nodeId, addresses, other, complete, leadership, leaderAge, clock, timer);
     }
 
     public RouteView currentView() {
         return views.get();
     }
 
-    boolean areViewsProvisional() {
-        return areViewsProvisional.getAsBoolean();
+    boolean knowsAllTopics() {
+        return knowsAllTopics.getAsBoolean();
     }
 
     AddressView addresses() {

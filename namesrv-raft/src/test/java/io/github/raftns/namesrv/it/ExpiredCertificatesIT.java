@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,13 +67,22 @@ class ExpiredCertificatesIT {
             assertThat(cluster.numbers()).noneMatch(cluster::leads);
         });
         // A node that has lost its leader closes its clients' connections once.
-        Broker broker = cluster.broker("broker-a");
         int code = Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> broker.unregister(1).code(), any -> true);
+                .until(() -> wipeWritePermission(cluster).code(), any -> true);
         assertThat(code).isEqualTo(ResponseCode.SYSTEM_BUSY);
         Cluster.await(Cluster.WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(CompletionException.class)
                 .until(() -> cluster.numbers().stream().allMatch(node -> cluster.knows(node, "Orders")));
+    }
+
+    private static IncomingResponse wipeWritePermission(Cluster cluster) throws IOException {
+        try (StockConnection admin = new StockConnection(cluster.member(1).remoting())) {
+            return admin.ask(
+                    RequestCode.WIPE_WRITE_PERMISSION,
+                    Release.V5_3.version(),
+                    new TreeMap<>(Map.of("brokerName", "broker-a")),
+                    new byte[0]);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.message.HeaderForm;
@@ -39,9 +40,7 @@ class FollowBrokersIT {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        cluster = Cluster.start(
-                directory,
-                Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s", "raft.serveStaleFor", "0s"));
+        cluster = Cluster.start(directory, Map.of("raft.maxStaleness", "2s", "raft.serveStaleFor", "0s"));
         operator = new Operator(cluster);
     }
 
@@ -88,6 +87,23 @@ class FollowBrokersIT {
     }
 
     @Test
+    void aClientIsSentAwayOnceAndATopicIsDeniedOnlyAfterTheBrokersHaveReachedTheNode() throws IOException {
+        Broker broker = registered(broker("old").withTopics("orders"));
+        try (StockConnection client = new StockConnection(cluster.member(1).remoting())) {
+            assertThat(lookUp(client, "orders").code()).isZero();
+            loseQuorum();
+
+            assertThat(client.readsEnd()).isTrue();
+        }
+        assertThatIOException().isThrownBy(() -> lookUpAt(cluster.member(1).remoting(), "unknown"));
+
+        registered(broker);
+
+        assertThat(lookUpAt(cluster.member(1).remoting(), "unknown").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
+        assertThat(broker.connects(1)).isEqualTo(1);
+    }
+
+    @Test
     void theProxyGivesProvisionalRoutesAndThenTheCommittedOnesAgain() throws IOException {
         Broker old = registered(broker("old").withTopics("orders"));
         try (NameServerClient client = NameServerClient.connect(cluster.addresses())) {
@@ -131,7 +147,7 @@ class FollowBrokersIT {
 
     @Test
     @Tag(Group.SLOW)
-    void aRestartServesTheCommittedStateHoweverOldAndASlaveLearnsItsMaster() throws IOException {
+    void aSlaveLearnsItsMasterAndARestartServesAnOldStateOnlyUnderFollowBrokers() throws IOException {
         assertThat(cluster.dataDirectory(1).resolve("leader-contact"))
                 .as("written before a node serves")
                 .exists();
@@ -141,6 +157,10 @@ class FollowBrokersIT {
         assertThat(broker("fresh").withId(1).register(1).extFields()).containsKey("masterAddr");
 
         cluster.stop(1);
+        cluster.start(1);
+        cluster.awaitWaiting(1, "no leader is known, and the last was heard");
+        cluster.stop(1);
+        cluster.configure(1, "raft.withoutQuorum", "follow-brokers");
         cluster.start(1);
         cluster.awaitServing(1);
 
@@ -194,7 +214,7 @@ class FollowBrokersIT {
     private void loseQuorum() {
         cluster.stabilise();
         cluster.others(1).forEach(cluster::kill);
-        Cluster.await(Cluster.WAIT_LIMIT).until(this::isProvisional);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> isProvisional() && cluster.counter(1, "raftns_isolated") == 1);
     }
 
     private boolean isProvisional() {
@@ -213,10 +233,14 @@ class FollowBrokersIT {
                 .toString();
     }
 
-    private static IncomingResponse lookUpAt(HostPort proxy, String topic) throws IOException {
-        try (StockConnection connection = new StockConnection(proxy)) {
-            return connection.ask(RequestCode.LOOKUP_ROUTE, V4_9_7, new TreeMap<>(Map.of("topic", topic)), new byte[0]);
+    private static IncomingResponse lookUpAt(HostPort server, String topic) throws IOException {
+        try (StockConnection connection = new StockConnection(server)) {
+            return lookUp(connection, topic);
         }
+    }
+
+    private static IncomingResponse lookUp(StockConnection connection, String topic) throws IOException {
+        return connection.ask(RequestCode.LOOKUP_ROUTE, V4_9_7, new TreeMap<>(Map.of("topic", topic)), new byte[0]);
     }
 
     private void awaitRoute(String topic, String broker) {

@@ -86,7 +86,7 @@ class WatchdogOfNodeIT {
     @ParameterizedTest
     @ValueSource(strings = {"controller", "failover", "watch", "provisional routes"})
     void aThreadThatHangsShowsInLivezUntilItGoesOn(String part) throws Exception {
-        try (NameServerNode node = start("raft.withoutQuorum=follow-brokers\n")) {
+        try (NameServerNode node = start("")) {
             NodeAssembly parts = node.runtime().orElseThrow().parts();
             Timers thread = switch (part) {
                 case "controller" -> parts.proposalTime;

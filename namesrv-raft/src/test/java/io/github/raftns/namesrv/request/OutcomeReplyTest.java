@@ -36,9 +36,8 @@ class OutcomeReplyTest {
     void aTakenNameIsSaidToBeFreeOneDay() {
         assertThat(OutcomeReply.failure(new Outcome.Refused(Refusal.NAME_TAKEN, "a/0 is held by h0, h9 claims it"))
                         .remark())
-                .isEqualTo(
-                        "refused, broker names are strict and this one is held until its members leave or their leases end:"
-                                + " a/0 is held by h0, h9 claims it");
+                .isEqualTo("refused, another broker has this name, so stop or rename one of them:"
+                        + " a/0 is held by h0, h9 claims it");
     }
 
     @Test

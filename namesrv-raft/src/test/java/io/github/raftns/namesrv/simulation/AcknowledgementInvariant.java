@@ -5,7 +5,8 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 /**
  * Checks that acknowledgements are true. An acknowledged registration was in the state at that moment, and an
  * acknowledged unregistration is not undone by a registration that the node still held when it read it. Those that were
- * already on their way to the leader are left to {@link LateRegistrationInvariant}.
+ * already on their way to the leader are left to {@link LateRegistrationInvariant}. Replies from provisional
+ * routes promise neither.
  */
 final class AcknowledgementInvariant implements Invariant {
     private static final long GONE_AFTER = 10 * EventScheduler.SECOND;

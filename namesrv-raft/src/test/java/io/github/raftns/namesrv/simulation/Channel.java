@@ -57,6 +57,7 @@ public final class Channel extends TestPeer {
     private int unanswered;
     private final Map<BrokerIdentity, Long> acknowledged = new HashMap<>();
     private final List<CompletableFuture<PeerAnswer>> questions = new ArrayList<>();
+    private boolean hasRegistration;
 
     public Channel(long id, SimulatedNetwork links, Client broker, SimulatedNode node, RequestHandler port) {
         super(id);
@@ -96,14 +97,14 @@ public final class Channel extends TestPeer {
         return node;
     }
 
-    /** Returns whether the node has acknowledged this registration on this connection. */
+    /** Returns whether the node has acknowledged this registration on this connection, other than provisionally. */
     boolean has(BrokerIdentity identity) {
         return acknowledged.containsKey(identity);
     }
 
     /** Whether the node has acknowledged any registration on it. */
     public boolean hasRegistration() {
-        return !acknowledged.isEmpty();
+        return hasRegistration;
     }
 
     /** Returns since when this registration has been acknowledged on this connection. */
@@ -292,7 +293,10 @@ public final class Channel extends TestPeer {
             }
             unanswered--;
             if (response.code() == 0 && speaker != null) {
-                acknowledged.putIfAbsent(speaker, broker.now());
+                hasRegistration = true;
+                if (header.extended() || !node.answersWithoutLeader()) {
+                    acknowledged.putIfAbsent(speaker, broker.now());
+                }
             }
             NodeTime asking = broker.time();
             toBroker.send(() -> {

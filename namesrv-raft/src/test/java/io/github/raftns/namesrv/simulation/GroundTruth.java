@@ -71,6 +71,7 @@ final class GroundTruth implements PeerTrafficListener {
     private final Map<BrokerIdentity, Long> unregistrations = new HashMap<>();
     private final Map<BrokerIdentity, Long> left = new HashMap<>();
     private final Map<Turn, Long> unregistrationsRead = new HashMap<>();
+    private final Map<Turn, Long> answeredWithoutLeader = new HashMap<>();
     private final Map<Turn, Long> handedOver = new HashMap<>();
     private final Map<Incarnation, Long> unregisteredAt = new HashMap<>();
     private final Map<Incarnation, Long> lastHandedOver = new HashMap<>();
@@ -163,6 +164,7 @@ final class GroundTruth implements PeerTrafficListener {
 
     /** Records that a node has received a request of the broker, under the epoch that the node's view has. */
     void sign(BrokerIdentity identity, SimulatedNode node) {
+        noteIfWithoutLeader(identity, node);
         ReplicaRecord shown = node.views().view().replica(identity.key());
         if (shown != null && shown.identity().equals(identity)) {
             Deque<Sign> known = signs.computeIfAbsent(identity.key(), any -> new ArrayDeque<>());
@@ -171,6 +173,17 @@ final class GroundTruth implements PeerTrafficListener {
                 known.removeFirst();
             }
         }
+    }
+
+    private void noteIfWithoutLeader(BrokerIdentity identity, SimulatedNode node) {
+        if (node.answersWithoutLeader() && !owner(identity).manner().isNative()) {
+            answeredWithoutLeader.put(new Turn(identity, node.number()), world.now());
+        }
+    }
+
+    /** Returns whether the reply to a request that was sent then may have come from provisional routes. */
+    boolean isProvisional(BrokerIdentity identity, SimulatedNode node, long sent) {
+        return answeredWithoutLeader.getOrDefault(new Turn(identity, node.number()), -1L) >= sent;
     }
 
     private boolean runs(BrokerIdentity identity) {
@@ -236,6 +249,7 @@ final class GroundTruth implements PeerTrafficListener {
     }
 
     void unregistrationRead(BrokerIdentity identity, SimulatedNode by) {
+        noteIfWithoutLeader(identity, by);
         unregistrationsRead.put(new Turn(identity, by.number()), world.now());
     }
 

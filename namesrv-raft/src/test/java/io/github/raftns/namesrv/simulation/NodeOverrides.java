@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
@@ -22,6 +23,10 @@ import io.github.raftns.rpc.time.MonotonicClock;
  */
 public interface NodeOverrides {
     NodeOverrides NONE = new NodeOverrides() {};
+
+    default WithoutQuorum withoutQuorum() {
+        return WithoutQuorum.AUTO;
+    }
 
     default Proposer proposer(Proposer real) {
         return real;

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
@@ -226,8 +227,13 @@ enum PlantedBug {
         }
     }),
 
-    /** A node answers renewals by its own state however old that is. */
+    /** A node answers renewals by its own state however old that is. Provisional routes would hide that. */
     STALE_RENEWAL_ANSWERED(() -> new NodeOverrides() {
+        @Override
+        public WithoutQuorum withoutQuorum() {
+            return WithoutQuorum.KEEP_ROUTES;
+        }
+
         @Override
         public HandlerLimits handlerLimits(HandlerLimits real) {
             return new HandlerLimits(
@@ -355,6 +361,11 @@ enum PlantedBug {
     boolean isFound(long seed) {
         NodeOverrides planted = overrides.get();
         NodeOverrides sound = new NodeOverrides() {
+            @Override
+            public WithoutQuorum withoutQuorum() {
+                return planted.withoutQuorum();
+            }
+
             @Override
             public long restartNanos() {
                 return planted.restartNanos();

@@ -444,6 +444,9 @@ final class SimulatedBroker implements Channel.Client {
 
     private void isTold(Brokers registered, boolean present, SimulatedNode node, long sent) {
         BrokerIdentity identity = registered.identity();
+        if (truth.isProvisional(identity, node, sent)) {
+            return;
+        }
         List<TopicName> topics =
                 present ? registered.topics().stream().map(ReportedTopic::name).toList() : List.of();
         truth.registrationAnswered(identity, topics, node, sent);
@@ -568,6 +571,7 @@ final class SimulatedBroker implements Channel.Client {
         }
         notBefore = world.now() + truth.restartNanos();
         NodeTime leaving = time;
+        long sent = world.now();
         List<BrokerIdentity> going = identities();
         brokers = List.of();
         told.clear();
@@ -581,7 +585,7 @@ final class SimulatedBroker implements Channel.Client {
                             104,
                             () -> truth.unregistrationRead(each, node),
                             response -> {
-                                if (response.code() == 0) {
+                                if (response.code() == 0 && !truth.isProvisional(each, node, sent)) {
                                     truth.unregistrationAnswered(each);
                                 }
                             });

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.NodeCore;
@@ -24,12 +25,14 @@ import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.namesrv.testing.NodeCores;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.PeerAnswer;
 import io.github.raftns.rpc.server.RequestHandler;
@@ -199,6 +202,16 @@ public final class SimulatedNode {
         return views;
     }
 
+    /** Returns the view from which a stock client's lookup is answered. */
+    public RouteView viewFor(TopicName topic) {
+        return core.provisionalRoutes().orElseThrow().viewThat(view -> view.hasRoute(topic));
+    }
+
+    /** Returns whether stock brokers get their replies here although nothing is committed. */
+    boolean answersWithoutLeader() {
+        return core.provisionalRoutes().filter(ProvisionalRoutes::takesBrokers).isPresent();
+    }
+
     public boolean isUp() {
         return up;
     }
@@ -271,7 +284,12 @@ public final class SimulatedNode {
         Proposer proposer = overrides.proposer(raft.proposer(this));
         SimulatedForwarder peers = new SimulatedForwarder(this, nodes, links, listener);
         core = new NodeCore(
-                NodeCores.config(member(), members, overrides.limits(LIMITS), overrides.handlerLimits(handlerLimits())),
+                NodeCores.config(
+                        member(),
+                        members,
+                        overrides.withoutQuorum(),
+                        overrides.limits(LIMITS),
+                        overrides.handlerLimits(handlerLimits())),
                 new NodeCore.Raft(
                         views,
                         leadership,

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
@@ -27,11 +28,15 @@ public final class NodeCores {
 
     /** Returns the configuration of a node that has a controller port, and no limit that depends on the heap. */
     public static NodeCore.Config config(
-            Member self, List<Member> members, LivenessLimits liveness, HandlerLimits handlers) {
+            Member self,
+            List<Member> members,
+            WithoutQuorum withoutQuorum,
+            LivenessLimits liveness,
+            HandlerLimits handlers) {
         return new NodeCore.Config(
                 new NodeInfo("simulated", TestNode.HISTORY, self, 1, "1", members, 0, 0),
                 Optional.of(new HostPort(self.remoting().host(), CONTROLLER_PORT)),
-                false,
+                withoutQuorum,
                 liveness,
                 handlers,
                 TestNode.UNLIMITED,

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -102,7 +103,7 @@ public final class TestNode {
                 new NodeCore.Config(
                         new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", members, 0, 0),
                         Optional.empty(),
-                        false,
+                        WithoutQuorum.KEEP_ROUTES,
                         LivenessLimits.DEFAULT,
                         HandlerLimits.DEFAULT,
                         new ProposalLimits(Long.MAX_VALUE, tableBytesMax),

@@ -24,7 +24,11 @@ public enum ClusterSetting {
             6, "notifyMinBrokerIdChanged", false, "Brokers are told when the lowest id of their broker group changes."),
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(
             7, "deleteTopicWithBrokerRegistration", false, "Every topic that a master no longer reports is removed."),
-    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false, "A broker that claims the name of another is refused."),
+    STRICT_BROKER_NAMES(
+            8,
+            "raft.strictBrokerNames",
+            false,
+            "A broker that claims the name of another is refused, even if that one seems dead."),
     ELECT_UNCLEAN_MASTER(
             9,
             "enableElectUncleanMaster",

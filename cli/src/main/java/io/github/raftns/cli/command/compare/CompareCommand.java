@@ -13,6 +13,7 @@ import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -140,7 +141,8 @@ public final class CompareCommand implements Callable<Integer> {
         }
         return answer.value().getNamesList().stream()
                 .map(KvNamespace::new)
-                .filter(namespace -> !namespace.equals(UnorderedTopics.NAMESPACE))
+                .filter(namespace ->
+                        !namespace.equals(UnorderedTopics.NAMESPACE) && !namespace.equals(MasterOrder.NAMESPACE))
                 .toList();
     }
 

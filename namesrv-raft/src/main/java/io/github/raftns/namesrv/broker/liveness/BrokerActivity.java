@@ -35,7 +35,7 @@ public interface BrokerActivity {
      */
     void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe);
 
-    /** Records that the broker has sent {@code UNREGISTER_BROKER} on this connection, which then counts as new. */
+    /** Records that the broker has unregistered or changed its address on this connection, which then counts as new. */
     void unregisteredOn(BrokerIdentity broker, long connection);
 
     /** Whether {@link #registeredOn} was called for this broker, with its present id, and this connection. */

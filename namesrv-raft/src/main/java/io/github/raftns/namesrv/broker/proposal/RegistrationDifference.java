@@ -128,7 +128,7 @@ public record RegistrationDifference(
         return whole.withTable(new TopicTable(table.version(), topics, table.filterServers()));
     }
 
-    static IdClaim claim(RouteView view, Registration registration) {
+    public static IdClaim claim(RouteView view, Registration registration) {
         GroupView group = view.group(registration.broker().name());
         return group == null
                 ? new IdClaim(registration, null, Collections.emptySortedMap())

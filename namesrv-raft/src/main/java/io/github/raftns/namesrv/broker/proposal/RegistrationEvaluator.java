@@ -7,6 +7,9 @@ import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.ReceivedRegistration;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.DeleteKv;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
@@ -19,6 +22,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.Printable;
 import java.time.Duration;
 import java.util.HashMap;
@@ -64,6 +68,9 @@ final class RegistrationEvaluator {
     /** Holds when a broker's repeated claim of another's id was first refused. A new leader refuses it once more. */
     private final Map<Repeat, Long> refusedRepeats = new HashMap<>();
 
+    /** Holds since when a master has not answered the probes for a broker that was refused in its favour before. */
+    private final Map<Repeat, Long> silentMasters = new HashMap<>();
+
     /** @param ports its proposer completes each outcome on the proposal thread */
     RegistrationEvaluator(ProposalManager.Ports ports, RefusedBrokers refusedBrokers, ConflictLog conflicts) {
         this.ports = ports;
@@ -104,6 +111,8 @@ final class RegistrationEvaluator {
             case RegistrationRules.Confirm _ -> confirm(facts);
             case RegistrationRules.AskAboutFormerProcess ask -> askAboutFormerProcess(facts, ask.check());
             case RegistrationRules.RefuseClaim claim -> refuse(facts, claim);
+            case RegistrationRules.RefuseIfMasterAnswers second -> refuseIfMasterAnswers(facts, second);
+            case RegistrationRules.EndMasterOrder _ -> endMasterOrder(facts);
             case RegistrationRules.RefuseRepeat repeat -> {
                 rememberRepeat(facts);
                 yield completedStage(new Done(repeat.refusal()));
@@ -121,8 +130,7 @@ final class RegistrationEvaluator {
             rememberIfOlder(facts);
         }
         recordHeartbeat(facts); // before the write too, or a pending eviction could follow the entry in the log
-        Origin origin = new Origin(command.leaderTimeMillis(), facts.arrival().requesterFor(facts.broker()), "");
-        return ports.proposer().propose(command, origin).thenApply(outcome -> {
+        return write(facts, command, "").thenApply(outcome -> {
             recordConflict(facts, outcome);
             if (outcome instanceof Outcome.Applied) {
                 recordHeartbeat(facts);
@@ -202,6 +210,65 @@ final class RegistrationEvaluator {
                 ports.thread());
     }
 
+    private CompletionStage<Result> refuseIfMasterAnswers(
+            RegistrationFacts facts, RegistrationRules.RefuseIfMasterAnswers second) {
+        return ports.liveness()
+                .hasProcessEnded(facts.stored().identity(), RestartCheck.ALWAYS)
+                .thenComposeAsync(
+                        ended -> {
+                            if (ended.isEmpty()) {
+                                return completedStage(new Done(ProposalManager.notLeader(
+                                        ports.leadership().current())));
+                            }
+                            return isMasterGone(facts, ended.get())
+                                    ? completedStage(new DecideAgain(facts.retries(), FormerProcess.ENDED))
+                                    : refuseSecondMaster(facts, second);
+                        },
+                        ports.thread());
+    }
+
+    /**
+     * A broker that was refused before has not moved, and so can wait for a second probe. One probe also fails in a
+     * short pause of the master, or before the master has found restarted nodes.
+     */
+    private boolean isMasterGone(RegistrationFacts facts, boolean isSilent) {
+        Repeat claim = new Repeat(facts.broker(), facts.stored().epoch());
+        if (!isSilent
+                || !facts.masterOrder()
+                        .precedes(facts.stored().address(), facts.broker().address())) {
+            silentMasters.remove(claim);
+            return isSilent;
+        }
+        forgetFormerHolders(silentMasters, facts.view());
+        long nowNanos = facts.request().enteredNanos();
+        return nowNanos - silentMasters.computeIfAbsent(claim, first -> nowNanos)
+                >= RegistrationRules.WAIT_MAX.toNanos();
+    }
+
+    /** The claim is refused even if the order cannot be stored. The broker's next registration then tries again. */
+    private CompletionStage<Result> refuseSecondMaster(
+            RegistrationFacts facts, RegistrationRules.RefuseIfMasterAnswers second) {
+        recordConflict(facts, second.refusal());
+        Result refused = new Done(second.refusal());
+        if (second.order().equals(facts.masterOrder())) {
+            return completedStage(refused);
+        }
+        PutKv put = new PutKv(
+                MasterOrder.keyOf(facts.broker().name()), second.order().value());
+        return write(facts, put, second.refusal().detail()).thenApply(outcome -> refused);
+    }
+
+    private CompletionStage<Result> endMasterOrder(RegistrationFacts facts) {
+        BrokerIdentity slave = facts.broker();
+        return write(facts, new DeleteKv(MasterOrder.keyOf(slave.name())), slave.address() + " has become a slave")
+                .thenApply(outcome -> outcome.isSuccess() ? retry(facts) : new Done(outcome));
+    }
+
+    private CompletionStage<Outcome> write(RegistrationFacts facts, Command command, String reason) {
+        Origin origin = new Origin(facts.nowMillis(), facts.arrival().requesterFor(facts.broker()), reason);
+        return ports.proposer().propose(command, origin);
+    }
+
     private static Result retry(RegistrationFacts facts) {
         return new DecideAgain(facts.retries() + 1, facts.formerProcess());
     }
@@ -236,12 +303,14 @@ final class RegistrationEvaluator {
 
     private void rememberRepeat(RegistrationFacts facts) {
         RouteView view = facts.view();
-        refusedRepeats
-                .keySet()
-                .removeIf(known -> !repeatOf(known.broker(), view).equals(Optional.of(known)));
+        forgetFormerHolders(refusedRepeats, view);
         repeatOf(facts.broker(), view)
                 .ifPresent(repeat ->
                         refusedRepeats.putIfAbsent(repeat, facts.request().enteredNanos()));
+    }
+
+    private static void forgetFormerHolders(Map<Repeat, Long> claims, RouteView view) {
+        claims.keySet().removeIf(known -> !repeatOf(known.broker(), view).equals(Optional.of(known)));
     }
 
     private static Optional<Repeat> repeatOf(BrokerIdentity broker, RouteView view) {

@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 
@@ -81,6 +82,10 @@ record RegistrationFacts(
     /** Returns the group of the broker name, or null. */
     GroupView group() {
         return view.group(broker().name());
+    }
+
+    MasterOrder masterOrder() {
+        return view.configuration().masterOrder(broker().name());
     }
 
     /** Whether this very broker has the id already. */

@@ -1,20 +1,24 @@
 package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.broker.liveness.RestartCheck;
+import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
@@ -35,8 +39,10 @@ import java.util.Optional;
  * is an update that is older than the stored one      Reply: unchanged
  * is a difference whose Base is outdated              Reply: refused, BASE_MOVED
  * loses its IdClaim                                   RefuseClaim
+ * is a slave's, whose address is in the MasterOrder   EndMasterOrder
  * repeats an id, and would undo a recent change       RefuseRepeat
  * repeats id 0 for the first time after losing it     RefuseRepeat, unless that broker is fenced
+ * claims id 0 of a master that is not fenced          RefuseIfMasterAnswers, unless it was elected
  * may come from a new process                         AskAboutFormerProcess
  * is a difference from a new process                  Reply: refused, BODY_REQUIRED
  * has used up its retries, and is no whole table      Shed
@@ -49,7 +55,9 @@ import java.util.Optional;
  * either seen or causes a refusal. The state machine checks a table without a base topic by topic.
  * A difference with an outdated base is not refused if the broker's epoch is the same and nothing differs any more.
  *
- * <p>A registration <em>repeats</em> an id if its broker last used that brokerId on the same connection.
+ * <p>A registration <em>repeats</em> an id if its broker last used that brokerId on the same connection. The last
+ * three refusals do not apply to a broker that precedes the present master in the {@link MasterOrder}, and
+ * only the last applies to one that follows it there.
  *
  * <p>A table that reached its node before the broker's epoch began may be a former process's: if broker-a restarts
  * while its last table waits on a follower, that table must not overwrite the new one. A stock table that would begin
@@ -90,6 +98,17 @@ final class RegistrationRules {
 
     /** Refuses the repeat of an id that the broker no longer has, and remembers when that first happened. */
     record RefuseRepeat(Outcome.Refused refusal) implements Decision {}
+
+    /**
+     * Asks liveness whether the master still answers on a connection on which it has registered. An answer at its
+     * address would prove less, since a moved broker's former address may belong to another process by now.
+     *
+     * @param order what the {@link MasterOrder} is to be if the claim is refused
+     */
+    record RefuseIfMasterAnswers(Outcome.Refused refusal, MasterOrder order) implements Decision {}
+
+    /** Deletes the {@link MasterOrder}, since an election or an operator has made one of its brokers a slave. */
+    record EndMasterOrder() implements Decision {}
 
     /** Asks liveness whether the broker's former process has ended. */
     record AskAboutFormerProcess(RestartCheck check) implements Decision {}
@@ -157,6 +176,25 @@ final class RegistrationRules {
             boolean mayBeSuccessor = lost.get().reason() == Refusal.NEWER_STATE_VERSION;
             return Optional.of(new RefuseClaim(lost.get(), mayBeSuccessor && facts.retries() <= RETRIES_MAX));
         }
+        BrokerAddress address = facts.broker().address();
+        MasterOrder order = facts.masterOrder();
+        if (!facts.broker().id().isMaster() && order.has(address)) {
+            return Optional.of(new EndMasterOrder());
+        }
+        Optional<ReplicaRecord> rival = claim.rivalMaster();
+        if (rival.filter(master -> order.precedes(address, master.address())).isPresent()) {
+            return Optional.empty();
+        }
+        boolean isKnownSecond = rival.filter(master -> order.precedes(master.address(), address))
+                .isPresent();
+        return staleRepeat(facts, claim)
+                .filter(repeat -> !isKnownSecond)
+                .or(() -> rival.filter(master -> !master.isFenced() && facts.formerProcess() != FormerProcess.ENDED)
+                        .map(master -> new RefuseIfMasterAnswers(
+                                claim.refusalInFavourOf(master), order.afterRefusal(master.address(), address))));
+    }
+
+    private static Optional<Decision> staleRepeat(RegistrationFacts facts, IdClaim claim) {
         boolean isFirst = facts.repeatedFor().compareTo(SAME_REPEAT) < 0;
         return facts.repeatsItsId()
                 ? claim.refusalOfRepeat(facts.nowMillis(), isFirst).map(RefuseRepeat::new)

@@ -2,7 +2,9 @@ package io.github.raftns.namesrv.broker.provisional;
 
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.LastRequest;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -11,6 +13,7 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -69,6 +72,7 @@ public final class ProvisionalRoutes {
     private final Ports ports;
     private final Duration defaultLease;
     private final long tableBytesMax;
+    private final WithoutQuorum mode;
     private final PendingReports reports = new PendingReports();
 
     /** The brokers of the copy that were told without a leader that they are registered, until this node catches up. */
@@ -82,15 +86,17 @@ public final class ProvisionalRoutes {
 
     private volatile StateCopy copy; // null while the routes are the committed ones
     private volatile boolean withoutLeader;
+    private volatile ReportCoverage coverage = new ReportCoverage(List.of(), 0); // of the last time without a leader
     private RouteView compared; // the state that the reports were last compared with; null without a copy
     private long withoutCopyNanos; // when this node last had a leader and no copy
     private long countedUntilNanos;
     private Duration timeWithLeader = Duration.ZERO; // zero until this node has caught up
 
-    public ProvisionalRoutes(Ports ports, Duration defaultLease, long tableBytesMax) {
+    public ProvisionalRoutes(Ports ports, Duration defaultLease, long tableBytesMax, WithoutQuorum mode) {
         this.ports = ports;
         this.defaultLease = defaultLease;
         this.tableBytesMax = tableBytesMax;
+        this.mode = mode;
         this.withoutCopyNanos = ports.clock().nanoTime();
     }
 
@@ -108,6 +114,13 @@ public final class ProvisionalRoutes {
         return copy != null;
     }
 
+    /** Returns whether a topic that the copy lacks counts as not existing. */
+    public boolean knowsAllTopics() {
+        return isInUse()
+                && (mode == WithoutQuorum.FOLLOW_BROKERS
+                        || (withoutLeader && coverage.isComplete(ports.clock().nanoTime())));
+    }
+
     /** Returns whether the requests of stock brokers go to the copy, and not to a leader. */
     public boolean takesBrokers() {
         return withoutLeader;
@@ -119,10 +132,21 @@ public final class ProvisionalRoutes {
         return current == null ? ports.committed().view() : current.view();
     }
 
-    /** Returns the view without brokers that were silent for their lease if it has the answer, else the full view. */
+    /**
+     * Returns the view without brokers that were silent for their lease if it has the answer, else the full view. If
+     * neither has it and the copy is yet to be rebuilt, it returns the committed view, which may have a new topic.
+     */
     public RouteView viewThat(Predicate<RouteView> hasAnswer) {
         StateCopy current = copy;
-        return current != null && hasAnswer.test(current.withoutSilent()) ? current.withoutSilent() : view();
+        RouteView committed = ports.committed().view();
+        if (current == null) {
+            return committed;
+        }
+        if (hasAnswer.test(current.withoutSilent())) {
+            return current.withoutSilent();
+        }
+        boolean isBehind = current.copiedAt().compareTo(committed.at().index()) < 0;
+        return isBehind && !hasAnswer.test(current.view()) ? committed : current.view();
     }
 
     /** Notes that a registration goes to a leader. */
@@ -132,9 +156,15 @@ public final class ProvisionalRoutes {
         }
     }
 
+    /** Notes that a stock broker's unregistration is answered without a leader. */
+    public void unregisters(BrokerKey broker) {
+        coverage.stopAwaiting(broker);
+    }
+
     /** Notes that a stock broker's request is answered without a leader. */
     public void acknowledges(BrokerSender broker) {
         if (isRoutedIn(view(), broker)) {
+            coverage.heardABroker();
             acknowledged.add(broker);
         }
     }
@@ -161,18 +191,30 @@ public final class ProvisionalRoutes {
         Outcome outcome = registerIn(copy, report);
         if (outcome.isSuccess()) {
             reports.add(report);
+            coverage.heardABroker();
+            if (copy.view().hasOnly(broker.name(), report.table())) { // a part of a table may lack a new topic
+                coverage.stopAwaiting(broker.key());
+            }
         }
         return outcome;
     }
 
     /**
      * Registers a broker in the copy. If a broker that is gone or silent holds the id, it is removed first, whatever
-     * its state version.
+     * its state version. Otherwise a master keeps the id against a broker that the cluster has refused in its favour.
      */
     private Outcome registerIn(StateCopy target, Registration report) {
         ReplicaRecord holder = target.view().replica(report.broker().key());
-        if (holder != null && !holder.address().equals(report.broker().address()) && isAbsent(holder)) {
-            target.remove(holder);
+        if (holder != null && !holder.address().equals(report.broker().address())) {
+            IdClaim claim = RegistrationDifference.claim(target.view(), report);
+            MasterOrder order =
+                    target.view().configuration().masterOrder(report.broker().name());
+            if (isAbsent(holder)) {
+                target.remove(holder);
+            } else if (claim.rivalMaster().isPresent()
+                    && order.precedes(holder.address(), report.broker().address())) {
+                return claim.refusalInFavourOf(holder);
+            }
         }
         return target.register(report, ports.wallClock().millis());
     }
@@ -185,6 +227,9 @@ public final class ProvisionalRoutes {
                                 && !acknowledged.contains(broker)
                                 && committed.replicaByAddress(broker.name(), broker.address()) == null,
                         StockTiming.REPLY_TIMEOUT);
+        if (nowWithoutLeader && !withoutLeader) {
+            coverage = new ReportCoverage(brokersOf(view()), ports.clock().nanoTime());
+        }
         if (nowWithoutLeader) {
             withoutLeader = true; // before the copy is published; registrations meanwhile wait for this thread
             countedUntilNanos = ports.clock().nanoTime();
@@ -192,6 +237,7 @@ public final class ProvisionalRoutes {
             compared = committed;
             claims.clear();
         } else if (copy == null) {
+            withoutLeader = false; // also if making the copy has failed
             withoutCopyNanos = ports.clock().nanoTime();
             return;
         }

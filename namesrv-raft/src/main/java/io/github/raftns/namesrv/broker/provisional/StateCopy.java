@@ -33,8 +33,11 @@ import java.util.List;
  * index than any log has would consider every node stale.
  */
 final class StateCopy {
-    private final RouteViewHolder all = new RouteViewHolder();
-    private final RouteViewHolder heard = new RouteViewHolder();
+    /** The committed view keeps its cached routes meanwhile, and those may take a quarter of the heap. */
+    private static final long CACHED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+
+    private final RouteViewHolder all = new RouteViewHolder(CACHED_BYTES_MAX);
+    private final RouteViewHolder heard = new RouteViewHolder(CACHED_BYTES_MAX);
     private final StateMachine machine;
     private final AppliedPoint copiedAt;
 

@@ -158,6 +158,20 @@ public final class LeaseRenewals {
         acknowledge(peer, broker, epoch);
     }
 
+    /**
+     * Tells liveness of a request that is answered without a leader, or the next leader would take the broker for gone.
+     * The connection does not count as acknowledged, so that leader still confirms the next renewal. Call it on the
+     * event loop.
+     */
+    void recordWithoutLeader(RequestContext context, BrokerSender broker) {
+        ReplicaRecord replica = context.view().replicaByAddress(broker.name(), broker.address());
+        if (replica != null) {
+            Peer peer = context.peer();
+            liveness.recordHeartbeatAt(replica.key(), replica.epoch(), context.receivedNanos());
+            liveness.opened(replica.key(), replica.epoch(), peer.connectionId(), timeout -> probe(peer, timeout));
+        }
+    }
+
     private static CompletionStage<ChannelProbe.Result> probe(Peer peer, Duration timeout) {
         return peer.ask(OutgoingRequest.probe(), timeout).thenApply(answer -> switch (answer) {
             case ANSWERED -> ChannelProbe.Result.ANSWERED;

@@ -25,6 +25,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.SystemTopicsRequest;
 import io.github.raftns.rpc.message.TopicListRequest;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
@@ -53,16 +54,19 @@ public final class ProvisionalRequests {
     private final AdmissionControl admission;
     private final RegistrationBodyDecoder decoder;
     private final AddressVerifier addresses;
+    private final LeaseRenewals renewals;
 
     public ProvisionalRequests(
             ProvisionalRoutes routes,
             AdmissionControl admission,
             RegistrationBodyDecoder decoder,
-            AddressVerifier addresses) {
+            AddressVerifier addresses,
+            LeaseRenewals renewals) {
         this.routes = routes;
         this.admission = admission;
         this.decoder = decoder;
         this.addresses = addresses;
+        this.renewals = renewals;
     }
 
     /**
@@ -71,7 +75,7 @@ public final class ProvisionalRequests {
      */
     public RequestContextFactory contextsFor(Call call, RequestContextFactory committed) {
         return viewFor(call)
-                .map(views -> committed.reading(views, routes::isInUse))
+                .map(views -> committed.reading(views, routes::knowsAllTopics))
                 .orElse(committed);
     }
 
@@ -111,6 +115,11 @@ public final class ProvisionalRequests {
             return true;
         }
         routes.acknowledges(sender);
+        if (request instanceof UnregisterBrokerRequest unregister) {
+            routes.unregisters(unregister.broker().key());
+        } else {
+            renewals.recordWithoutLeader(context, sender);
+        }
         if (request instanceof RegisterBrokerRequest register) {
             // Skip a number, so that the reconciler knows that it has missed a report.
             TopicReconciler.of(context, sender).nextNumber();

@@ -114,6 +114,7 @@ public final class RegisterBrokerHandler {
         if (replica != null && context.matchesEpochOf(replica)) {
             liveness.recordHeartbeat(replica.key(), replica.epoch()); // now, because the reply may take long
         }
+        forgetFormerAddress(context, broker);
         LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
         TopicReconciler reconciler = TopicReconciler.of(context, sender);
         long number = reconciler.nextNumber();
@@ -156,6 +157,17 @@ public final class RegisterBrokerHandler {
             atHeadOfQueue(new PendingRegistration(
                     context, request, body, fingerprint, reconciler, number, confirm, arrival, granted, entry));
         });
+    }
+
+    /** A broker can change its address while it runs. Its answers must then not keep the id at the former address. */
+    private void forgetFormerAddress(RequestContext context, BrokerIdentity broker) {
+        ReplicaRecord holder = context.view().replica(broker.key());
+        long connection = context.peer().connectionId();
+        if (holder != null
+                && !holder.address().equals(broker.address())
+                && liveness.hasRegisteredOn(holder.identity(), connection)) {
+            liveness.unregisteredOn(holder.identity(), connection);
+        }
     }
 
     /** Runs on the connection's event loop. The earlier requests may have changed the state, so it is checked again. */

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -10,11 +11,10 @@ import java.util.Optional;
  * @param raftBindAddress where the Raft port listens; it may differ from the host that the node announces
  * @param restoreFrom the backup that a new cluster starts from
  * @param restoreBrokers whether a restore keeps the brokers and their routes
- * @param followsBrokers whether the node keeps provisional routes while it has no leader
  */
 public record LifecycleConfig(
         String raftBindAddress,
         Bootstrap bootstrap,
         Optional<Path> restoreFrom,
         boolean restoreBrokers,
-        boolean followsBrokers) {}
+        WithoutQuorum withoutQuorum) {}

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -104,8 +105,8 @@ final class Settings {
             add(Setting.of("raft.maxStaleness", "10s", Values.DURATION, Values::positiveDuration));
     static final Setting<Duration> SERVE_STALE_FOR =
             add(Setting.of("raft.serveStaleFor", "1h", Values.DURATION, Values::duration));
-    static final Setting<Boolean> WITHOUT_QUORUM = add(
-            Setting.of("raft.withoutQuorum", "keep-routes", "keep-routes or follow-brokers", Values::followsBrokers));
+    static final Setting<WithoutQuorum> WITHOUT_QUORUM =
+            add(Setting.of("raft.withoutQuorum", "auto", "auto, follow-brokers or keep-routes", Values::withoutQuorum));
     static final Setting<Duration> REPORT_INTERVAL =
             add(Setting.of("raft.reportInterval", "500ms", "a duration from 400ms to 600ms", Values::reportInterval));
     static final Setting<Duration> PROBE_AFTER =

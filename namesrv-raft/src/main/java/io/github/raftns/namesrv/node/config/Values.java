@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -242,10 +243,11 @@ final class Values {
         return Bootstrap.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
-    static boolean followsBrokers(String text) {
+    static WithoutQuorum withoutQuorum(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "follow-brokers" -> true;
-            case "keep-routes" -> false;
+            case "auto" -> WithoutQuorum.AUTO;
+            case "follow-brokers" -> WithoutQuorum.FOLLOW_BROKERS;
+            case "keep-routes" -> WithoutQuorum.KEEP_ROUTES;
             default -> throw new IllegalArgumentException();
         };
     }

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
  * only paused from closing connections just before its leader reaches it again.
  *
- * <p>A node with provisional routes closes no connection. Its routes stay current, and a client that it sent away could
- * spend a poll of 30 s on each lost node.
+ * <p>Under {@code raft.withoutQuorum=follow-brokers} it closes no connection. An operator chooses that where the other
+ * nodes can be lost together, since a client that is sent away could spend a poll of 30 s on each of them.
  *
  * <p>{@link #check} runs on one thread; the rest on any, unless it says otherwise.
  */
@@ -47,15 +47,15 @@ public final class IsolationMonitor {
 
     private final LeaderAge leaderAge;
     private final long maxStalenessMillis;
-    private final boolean followsBrokers;
+    private final boolean keepsClients;
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
     private final Map<Peer, PendingClose> pendingCloses = new ConcurrentHashMap<>();
     private boolean silentAtLastCheck; // used only by the checking thread
     private volatile Episode episode; // null while connected; written by the checking thread
 
-    public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, boolean followsBrokers, NodeMetrics metrics) {
-        this.followsBrokers = followsBrokers;
+    public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, boolean keepsClients, NodeMetrics metrics) {
+        this.keepsClients = keepsClients;
         this.leaderAge = leaderAge;
         this.maxStalenessMillis = maxStaleness.toMillis();
         this.metrics = metrics;
@@ -135,7 +135,7 @@ public final class IsolationMonitor {
                 "event=isolated leaderAgeMillis={} connections={} reason=\"{}\"",
                 leaderAge.millis(),
                 open.size(),
-                followsBrokers
+                keepsClients
                         ? "clients stay, and get provisional routes"
                         : "clients may find a node that hears a leader");
         for (Peer peer : open) {
@@ -156,7 +156,7 @@ public final class IsolationMonitor {
     }
 
     private boolean isSpared(Peer peer) {
-        return followsBrokers || BrokerConnection.find(peer) != null;
+        return keepsClients || BrokerConnection.find(peer) != null;
     }
 
     private void end() {

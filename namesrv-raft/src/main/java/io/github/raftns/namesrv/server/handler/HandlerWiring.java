@@ -104,8 +104,8 @@ public final class HandlerWiring {
                 clients,
                 new FreshReads(node.readBarrier(), node.admission()),
                 node.provisional()
-                        .map(routes ->
-                                new ProvisionalRequests(routes, node.admission(), node.decoder(), node.addresses())),
+                        .map(routes -> new ProvisionalRequests(
+                                routes, node.admission(), node.decoder(), node.addresses(), renewals)),
                 node.addresses().contacts(),
                 handlers());
     }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * what this node can know (docs/decisions/0009-no-errors-for-lookups.md):
  *
  * <ul>
- *   <li>With a recent leader contact, or with provisional routes, it is "no such topic", as from stock.
+ *   <li>With a recent leader contact, or with provisional routes that have all topics, it is "no such topic".
  *   <li>Otherwise a topic that clients expect to be unknown gets that answer too, since a close would end a consumer's
  *       start or a round of polls. The {@link IsolationMonitor} closes the connection afterwards.
  *   <li>A lookup of any other topic waits and is retried once. Then its connection is closed, which moves the client
@@ -85,7 +85,7 @@ final class LookupRouteHandler {
     private boolean tryAnswer(RequestContext context, LookupRouteRequest request) {
         Optional<EncodedBody> route = route(context.view(), request, context.addresses());
         if (route.isEmpty()) {
-            if (isolation.isLeaderSilent() && !context.readsProvisionalRoutes()) {
+            if (isolation.isLeaderSilent() && !context.knowsAllTopicsWithoutLeader()) {
                 if (!request.expectsUnknownTopic()) {
                     return false;
                 }

@@ -181,13 +181,13 @@ final class NativeLookups {
 
     /**
      * Returns whether a topic missing here counts as not existing. A linearizable read has just been confirmed by a
-     * quorum. Provisional routes, which only {@code ns proxy} gets here, answer as stock does.
+     * quorum. Provisional routes, which only {@code ns proxy} gets here, count once they have all topics.
      */
     private boolean isUpToDate(RequestContext context) {
         return (context.header().extended()
                         && context.header().extensions().freshness().linearizable())
                 || !isolation.isLeaderSilent()
-                || context.readsProvisionalRoutes();
+                || context.knowsAllTopicsWithoutLeader();
     }
 
     /**

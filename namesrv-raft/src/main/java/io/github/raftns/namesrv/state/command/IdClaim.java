@@ -26,11 +26,15 @@ import java.util.stream.Stream;
  * with strict names: of a held id, without an election               refused
  * a repeat that would undo a change of the last 24 s                 refused, by the leader alone
  * the first repeat of id 0, if another holder is not fenced          refused, by the leader alone
+ * of id 0 without an election, if another holder answers a probe     refused, by the leader alone
  * any other                                                          granted
  * </pre>
  *
  * <p>An election is recognised by a later state version, or else by a replica's claim of id 0, since DLedger elects
  * without a state version. Strict names do not apply to a renewal, so turning them on removes no broker.
+ *
+ * <p>Without strict names, two slaves with one id replace each other as in stock. That loses no message, whereas a
+ * refused slave would not learn its master's address, and so would stop replicating.
  *
  * @param cluster the broker name's cluster; may be null if it has no replicas
  * @param replicas the broker name's replicas, by id
@@ -58,11 +62,19 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
                     claimant.name() + " belongs to cluster " + cluster + ", " + claimant.address()
                             + " claims it for cluster " + claimant.cluster());
         }
-        return holder.filter(replica -> !isElectedOver(replica))
-                .flatMap(replica -> refused(
-                        Refusal.NAME_TAKEN,
-                        claimant.key() + " is held by " + replica.address() + ", " + claimant.address()
-                                + " claims it"));
+        return holder.filter(replica -> !isElectedOver(replica)).map(this::refusalInFavourOf);
+    }
+
+    /** Returns the master at another address whose id is claimed without an election. */
+    public Optional<ReplicaRecord> rivalMaster() {
+        return holderElsewhere().filter(holder -> holder.key().id().isMaster() && !isElectedOver(holder));
+    }
+
+    public Outcome.Refused refusalInFavourOf(ReplicaRecord holder) {
+        return new Outcome.Refused(
+                Refusal.NAME_TAKEN,
+                holder.key() + " is held by " + holder.address() + ", "
+                        + registration.broker().address() + " claims it");
     }
 
     /**

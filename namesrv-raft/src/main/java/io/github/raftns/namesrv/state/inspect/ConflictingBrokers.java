@@ -17,9 +17,11 @@ public record ConflictingBrokers(BrokerIdentity one, BrokerIdentity other) {
                 .setDetail("Two brokers have claimed the name " + one.name() + " with id " + one.id() + ": "
                         + one.address()
                         + " of cluster " + one.cluster() + ", and " + other.address() + " of cluster "
-                        + other.cluster() + ". Clients reach only one of them at a time.")
-                .setAdvice("If both run, stop one, or give it another brokerName or brokerId. This report ends "
-                        + CURRENT_FOR.toSeconds() + " s after the last conflicting registration.")
+                        + other.cluster()
+                        + ". Clients reach only one of them at a time, so either may hold unread messages.")
+                .setAdvice(
+                        "If both run, give one of them another brokerName or brokerId, and keep its store until consumers have read it. \"ns route TOPIC\" shows which one is routed. This report ends "
+                                + CURRENT_FOR.toSeconds() + " s after the last conflicting registration.")
                 .build();
     }
 }

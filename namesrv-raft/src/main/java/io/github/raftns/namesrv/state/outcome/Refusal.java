@@ -22,7 +22,7 @@ public enum Refusal {
      */
     TOO_LARGE(6),
     /**
-     * The broker name or id is held by another broker, and names are strict
+     * The broker name or id is held by another broker, which still answers, or names are strict
      * ({@link ClusterSetting#STRICT_BROKER_NAMES}).
      */
     NAME_TAKEN(7),

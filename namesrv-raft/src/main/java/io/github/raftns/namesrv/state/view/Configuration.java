@@ -4,11 +4,13 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.message.OuterAddresses;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.UnorderedTopics;
@@ -99,6 +101,11 @@ public final class Configuration {
 
     public UnorderedTopics unorderedTopics() {
         return unorderedTopics;
+    }
+
+    public MasterOrder masterOrder(BrokerName name) {
+        KvValue stored = value(MasterOrder.keyOf(name));
+        return stored == null ? MasterOrder.NONE : MasterOrder.of(stored);
     }
 
     RouteOptions routeOptions(TopicName topic) {

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Iterator;
 import java.util.Map;
@@ -12,21 +11,19 @@ import java.util.concurrent.ConcurrentHashMap;
  * arbitrary routes are evicted, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
  */
 final class RouteCache {
-    /** The caches of all buckets together may take a quarter of the heap. */
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4 / PackedBucket.BUCKETS;
-
     private final Map<TopicName, RouteBodies> registered = new ConcurrentHashMap<>();
     private final Map<TopicName, RouteBodies> outer = new ConcurrentHashMap<>();
     private final long bytesMax;
     private long bytes; // guarded by this
 
-    RouteCache() {
-        this(BYTES_MAX);
-    }
-
     /** @param bytesMax a larger route is not cached */
     RouteCache(long bytesMax) {
         this.bytesMax = bytesMax;
+    }
+
+    /** Returns an empty cache with the same limit. */
+    RouteCache emptied() {
+        return new RouteCache(bytesMax);
     }
 
     /** Returns null if the route is not cached. */

@@ -54,20 +54,8 @@ public final class RouteView {
     /** Failover groups whose replicas were all removed may take this much outside the quota: about 3,700 rows. */
     private static final long CLEANED_BYTES_MAX = 1 << 20;
 
-    static final RouteView EMPTY = new RouteView(
-            AppliedPoint.START,
-            TreePMap.empty(),
-            TopicIndex.EMPTY,
-            TreePMap.empty(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            0,
-            0,
-            0,
-            new RouteBasis(),
-            new ClusterInfoBodies(),
-            new LazyBody(),
-            Configuration.EMPTY);
+    /** It and its successors may cache routes in a quarter of the heap. */
+    static final RouteView EMPTY = empty(Runtime.getRuntime().maxMemory() / 4);
 
     private final AppliedPoint at;
     private final PSortedMap<BrokerName, GroupView> groups;
@@ -110,6 +98,23 @@ public final class RouteView {
         this.clusterInfo = clusterInfo;
         this.topicList = topicList;
         this.configuration = configuration;
+    }
+
+    static RouteView empty(long cachedBytesMax) {
+        return new RouteView(
+                AppliedPoint.START,
+                TreePMap.empty(),
+                TopicIndex.empty(cachedBytesMax),
+                TreePMap.empty(),
+                TreePMap.empty(),
+                TreePMap.empty(),
+                0,
+                0,
+                0,
+                new RouteBasis(),
+                new ClusterInfoBodies(),
+                new LazyBody(),
+                Configuration.EMPTY);
     }
 
     public AppliedPoint at() {
@@ -479,7 +484,7 @@ public final class RouteView {
         RouteView bare = new RouteView(
                 at,
                 groups,
-                TopicIndex.EMPTY,
+                EMPTY.topics,
                 sessions,
                 unregisters,
                 failoverGroups,

@@ -10,7 +10,22 @@ import java.util.List;
  * to an older state, which no caller makes.
  */
 public final class RouteViewHolder {
-    private volatile RouteView current = RouteView.EMPTY;
+    private final RouteView empty;
+    private volatile RouteView current;
+
+    public RouteViewHolder() {
+        this(RouteView.EMPTY);
+    }
+
+    /** @param cachedBytesMax the limit of each view's cached routes */
+    public RouteViewHolder(long cachedBytesMax) {
+        this(RouteView.empty(cachedBytesMax));
+    }
+
+    private RouteViewHolder(RouteView empty) {
+        this.empty = empty;
+        this.current = empty;
+    }
 
     public RouteView view() {
         return current;
@@ -43,7 +58,7 @@ public final class RouteViewHolder {
      * @throws IllegalStateException when a broker name has rows but no group
      */
     public void reset(AppliedPoint at, RowSource rows) {
-        ViewEdit edit = new ViewEdit(RouteView.EMPTY);
+        ViewEdit edit = new ViewEdit(empty);
         rows.forEach(edit::apply);
         current = edit.freeze(at);
     }

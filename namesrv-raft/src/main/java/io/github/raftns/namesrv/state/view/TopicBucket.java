@@ -33,13 +33,16 @@ final class TopicBucket {
     private final List<SharedBucket> packedBuckets;
     private final PackedBucketFilter filter;
     private final int topicCount;
-    private final RouteCache routes = new RouteCache();
+    private final RouteCache routes;
 
-    TopicBucket() {
-        this(List.of(), new PackedBucketFilter(List.of()), 0);
+    /** Creates a bucket without topics. Its successors get caches of the same size. */
+    TopicBucket(RouteCache routes) {
+        this(List.of(), new PackedBucketFilter(List.of()), 0, routes);
     }
 
-    private TopicBucket(List<SharedBucket> packedBuckets, PackedBucketFilter filter, int topicCount) {
+    private TopicBucket(
+            List<SharedBucket> packedBuckets, PackedBucketFilter filter, int topicCount, RouteCache routes) {
+        this.routes = routes;
         this.packedBuckets = packedBuckets;
         this.filter = filter;
         this.topicCount = topicCount;
@@ -66,12 +69,12 @@ final class TopicBucket {
         if (at < 0) {
             more.add(new SharedBucket(packed, List.of(broker)));
             int count = topicCount + countMissing(packed);
-            return new TopicBucket(more, filter.tryAdd(packed) ? filter : filterOf(more), count);
+            return successor(more, filter.tryAdd(packed) ? filter : filterOf(more), count);
         }
         List<BrokerName> brokers = new ArrayList<>(packedBuckets.get(at).brokers());
         brokers.add(-Collections.binarySearch(brokers, broker) - 1, broker);
         more.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
-        return new TopicBucket(more, filter, topicCount);
+        return successor(more, filter, topicCount);
     }
 
     /** Returns the bucket without the packed bucket that a broker name has here. */
@@ -85,13 +88,17 @@ final class TopicBucket {
         brokers.remove(Collections.binarySearch(brokers, broker));
         if (!brokers.isEmpty()) {
             fewer.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
-            return new TopicBucket(fewer, filter, topicCount);
+            return successor(fewer, filter, topicCount);
         }
         fewer.remove(at);
         if (fewer.isEmpty()) {
-            return new TopicBucket();
+            return new TopicBucket(routes.emptied());
         }
-        return new TopicBucket(fewer, filter, topicCount - new TopicBucket(fewer, filter, 0).countMissing(packed));
+        return successor(fewer, filter, topicCount - successor(fewer, filter, 0).countMissing(packed));
+    }
+
+    private TopicBucket successor(List<SharedBucket> buckets, PackedBucketFilter theirFilter, int count) {
+        return new TopicBucket(buckets, theirFilter, count, routes.emptied());
     }
 
     private static PackedBucketFilter filterOf(List<SharedBucket> packedBuckets) {

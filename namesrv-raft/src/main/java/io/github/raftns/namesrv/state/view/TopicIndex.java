@@ -13,15 +13,21 @@ import java.util.stream.Stream;
  * is immutable, and its successor shares the buckets that did not change. Any thread may read it.
  */
 final class TopicIndex {
-    static final TopicIndex EMPTY = new TopicIndex(
-            Stream.generate(TopicBucket::new).limit(PackedBucket.BUCKETS).toArray(TopicBucket[]::new), 0);
-
     private final TopicBucket[] buckets;
     private final int size;
 
     private TopicIndex(TopicBucket[] buckets, int size) {
         this.buckets = buckets;
         this.size = size;
+    }
+
+    /** @param cachedBytesMax the limit of the cached routes in all buckets together, also in its successors */
+    static TopicIndex empty(long cachedBytesMax) {
+        return new TopicIndex(
+                Stream.generate(() -> new TopicBucket(new RouteCache(cachedBytesMax / PackedBucket.BUCKETS)))
+                        .limit(PackedBucket.BUCKETS)
+                        .toArray(TopicBucket[]::new),
+                0);
     }
 
     /** Returns the number of distinct topics. */

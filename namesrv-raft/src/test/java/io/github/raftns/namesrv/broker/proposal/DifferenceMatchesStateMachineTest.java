@@ -153,13 +153,15 @@ class DifferenceMatchesStateMachineTest {
         RouteView view = byTables.views().view();
         Registration registration = view.withoutIgnoredTopics(broker.registration());
         LogIndex index = view.at().index();
+        boolean hasRival =
+                RegistrationDifference.claim(view, registration).rivalMaster().isPresent();
         RegistrationFacts facts = new RegistrationFacts(
                 new RegistrationFacts.ReceivedRegistration(registration, null, Epoch.NONE, Arrival.USUAL, index, 0),
                 view,
                 nowMillis,
                 Duration.ZERO,
                 0,
-                RegistrationFacts.FormerProcess.NOT_ASKED,
+                hasRival ? RegistrationFacts.FormerProcess.ENDED : RegistrationFacts.FormerProcess.NOT_ASKED,
                 Duration.ZERO,
                 Duration.ofSeconds(30));
         if (RegistrationRules.decide(facts) instanceof RegistrationRules.Propose propose

@@ -1,19 +1,24 @@
 package io.github.raftns.namesrv.broker.provisional;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.testing.ManualTime;
+import io.github.raftns.store.StoreSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +36,14 @@ class ProvisionalRoutesTest {
     private final InMemoryLog log = new InMemoryLog();
     private final BrokerContacts contacts = new BrokerContacts(time, log.views()::view);
     private final ProvisionalRoutes routes = new ProvisionalRoutes(
-            new ProvisionalRoutes.Ports(log.views(), log::snapshot, this::routesChanged, contacts, time, time, time),
+            new ProvisionalRoutes.Ports(log.views(), this::snapshot, this::routesChanged, contacts, time, time, time),
             Duration.ofMinutes(2),
-            Long.MAX_VALUE);
+            Long.MAX_VALUE,
+            WithoutQuorum.AUTO);
     private final List<Boolean> tookBrokersAtEachChange = new ArrayList<>();
     private boolean withoutLeader = true;
     private boolean inContact;
+    private boolean isStoreBroken;
     private long contactMillis = time.millis();
 
     @BeforeEach
@@ -46,6 +53,13 @@ class ProvisionalRoutesTest {
         pass(1);
     }
 
+    private StoreSnapshot snapshot() {
+        if (isStoreBroken) {
+            throw new IllegalStateException("broken by the test");
+        }
+        return log.snapshot();
+    }
+
     private void routesChanged() {
         tookBrokersAtEachChange.add(routes.takesBrokers());
     }
@@ -53,6 +67,89 @@ class ProvisionalRoutesTest {
     @Test
     void noRegistrationWaitsForALeaderOnceTheCopyShows() {
         assertThat(tookBrokersAtEachChange).containsExactly(true);
+    }
+
+    @Test
+    void aNodeThatNoBrokerReachesDeniesNoTopic() {
+        pass(100, Brokers.broker("warm-up")); // its registration is unreadable
+        assertThat(routes.knowsAllTopics()).isFalse();
+
+        hear(OLD);
+
+        assertThat(routes.knowsAllTopics()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noTopicIsDeniedUntilEachBrokerHasRegisteredOrHasHadTheTimeTo(boolean registers) {
+        report(Brokers.broker("b").with("audit"));
+        report(OLD.with("one"));
+        pass(60, OLD);
+        assertThat(routes.knowsAllTopics()).isFalse();
+
+        if (registers) {
+            report(GROWN.at("moved:10911").with("orders", "one", "new"));
+        } else {
+            pass(5);
+        }
+
+        assertThat(routes.knowsAllTopics()).isTrue();
+    }
+
+    @Test
+    void theBrokersAreAwaitedAgainAfterAnotherLossOfTheLeader() {
+        report(GROWN);
+        catchUp();
+        assertThat(routes.knowsAllTopics()).isFalse();
+
+        withoutLeader = true;
+        inContact = false;
+        pass(1, GROWN);
+
+        assertThat(routes.isInUse()).isTrue();
+        assertThat(routes.knowsAllTopics()).isFalse();
+    }
+
+    @Test
+    void brokersGoToTheLeaderAgainAfterACopyHasFailed() {
+        catchUp();
+        isStoreBroken = true;
+        withoutLeader = true;
+        assertThatIllegalStateException().isThrownBy(() -> pass(1));
+        routes.start(() -> withoutLeader, () -> 0); // unlike a real timer, this one has dropped the task
+
+        catchUp();
+
+        assertThat(routes.takesBrokers()).isFalse();
+    }
+
+    @Test
+    void aCommittedTopicShowsBeforeTheCopyIsRebuilt() {
+        report(GROWN);
+        catchUp();
+        TopicName audit = new TopicName("audit");
+
+        commit(Brokers.broker("b").with("audit"));
+
+        assertThat(routes.isInUse()).isTrue();
+        assertThat(routes.viewThat(view -> view.hasRoute(audit)).hasRoute(audit))
+                .isTrue();
+    }
+
+    @Test
+    void aMasterThatTheClusterHasRefusedGetsTheIdOnlyWhileTheFirstIsGone() {
+        Brokers second = OLD.at("second:10911");
+        MasterOrder order = MasterOrder.NONE.afterRefusal(
+                OLD.identity().address(), second.identity().address());
+        log.append(new PutKv(MasterOrder.keyOf(OLD.identity().name()), order.value()));
+        pass(1, OLD);
+
+        assertThat(routes.register(second.registration())).isInstanceOf(Outcome.Refused.class);
+        pass(121);
+        report(second);
+        report(OLD);
+
+        assertThat(routes.register(second.registration())).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.server.Ending;
+import io.github.raftns.rpc.server.PeerAnswer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,13 +45,17 @@ class ChangeOfMasterTest {
     }
 
     @Test
-    void aBrokerThatStillRepeatsItsIdInTheNextPeriodGetsIt() {
+    void aBrokerThatStillRepeatsItsIdInTheNextPeriodGetsItOnlyIfTheNewMasterIsSilent() {
         pass(14);
         assertRepeatIsRefused();
         pass(9);
         assertRepeatIsRefused();
 
         pass(1);
+        assertThat(server.send(node.peer, FIRST).remark()).contains("is held by second:1");
+        other.answers(PeerAnswer.SILENT);
+        assertThat(server.send(node.peer, FIRST).remark()).contains("is held by second:1");
+        node.time.advance(Duration.ofSeconds(30));
         server.register(FIRST);
         assertThat(master()).isEqualTo("first:1");
     }
@@ -74,6 +79,7 @@ class ChangeOfMasterTest {
         assertRepeatIsRefused();
 
         pass(6);
+        other.answers(PeerAnswer.SILENT);
         server.register(FIRST);
         assertThat(master()).isEqualTo("first:1");
     }
@@ -92,7 +98,9 @@ class ChangeOfMasterTest {
     void aLateRepeatIsRefusedAgainAfterAnotherElection() {
         pass(45);
         assertRepeatIsRefused();
+        other.answers(PeerAnswer.SILENT);
         server.register(new TestPeer(3), FIRST);
+        other.answers(PeerAnswer.ANSWERED);
         server.register(other, SLAVE, ELECTED);
 
         pass(45);

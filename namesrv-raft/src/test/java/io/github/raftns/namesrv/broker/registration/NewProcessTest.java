@@ -219,6 +219,8 @@ class NewProcessTest {
 
     @Test
     void aMasterAtAnotherAddressEndsTheWipe() {
+        old.answers(PeerAnswer.SILENT);
+
         registers(fresh, MASTER.at("moved:10911"));
 
         assertThat(isWiped()).isFalse();

@@ -275,7 +275,7 @@ class RegisterBrokerHandlerTest {
             Response answer = node.register(claimant).answer();
 
             assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
-            assertThat(answer.remark()).contains("broker names are strict", "b-0:10911", "elsewhere:1");
+            assertThat(answer.remark()).contains("another broker has this name", "b-0:10911", "elsewhere:1");
             assertThat(results("refused")).isEqualTo(repeat);
             assertThat(node.register(broker("b").with("t1")).answer()).isEqualTo(SUCCESS);
         }

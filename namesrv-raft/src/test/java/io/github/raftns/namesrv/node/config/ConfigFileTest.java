@@ -244,7 +244,7 @@ class ConfigFileTest {
                         node: raft.tls.sharedName=
                         node: raft.tls.trustCertPath=
                         node: raft.trustLoopback=false
-                        node: raft.withoutQuorum=keep-routes
+                        node: raft.withoutQuorum=auto
                         node: serverChannelMaxIdleTimeSeconds=120
                         node: serverSelectorThreads=
                         node: serverSocketBacklog=1024

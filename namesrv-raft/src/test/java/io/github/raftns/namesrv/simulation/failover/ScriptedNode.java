@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.simulation.failover;
 
 import com.alipay.sofa.jraft.util.timer.Timer;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
@@ -49,7 +50,8 @@ final class ScriptedNode {
         Peers peers = new Peers();
         NodeMetrics metrics = NodeMetrics.discarding();
         core = new NodeCore(
-                NodeCores.config(self, FailoverWorld.MEMBERS, LivenessLimits.DEFAULT, HandlerLimits.DEFAULT),
+                NodeCores.config(
+                        self, FailoverWorld.MEMBERS, WithoutQuorum.AUTO, LivenessLimits.DEFAULT, HandlerLimits.DEFAULT),
                 new NodeCore.Raft(
                         new RouteViewHolder(),
                         leadership,

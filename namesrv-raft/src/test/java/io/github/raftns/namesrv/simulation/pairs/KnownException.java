@@ -52,16 +52,16 @@ enum KnownException {
     /**
      * Routes and elections are writes, so they wait for as long as no leader can commit. Stock's routes need no quorum.
      */
-    NO_QUORUM(Set.of(NO_SENDS, DEAD_BROKER_ROUTED, LIVE_BROKER_NOT_ROUTED), Set.of(WITHOUT_QUORUM), 0, 2_260),
+    NO_QUORUM(Set.of(NO_SENDS, DEAD_BROKER_ROUTED, LIVE_BROKER_NOT_ROUTED), Set.of(WITHOUT_QUORUM), 0, 2_280),
 
     /**
      * Unless its port refuses, a broker that has closed its connections has a grace in which to answer a probe. So has
      * one that the leader has not yet probed, or is just fencing. Stock removes a broker at any close, live or not.
      */
-    GRACE(Set.of(DEAD_BROKER_ROUTED), Set.of(ADDRESS_SHOWS_NOTHING, ENDED_UNPROBED), 3_000, 7_620),
+    GRACE(Set.of(DEAD_BROKER_ROUTED), Set.of(ADDRESS_SHOWS_NOTHING, ENDED_UNPROBED), 3_000, 7_600),
 
     /** A live broker also closes its connection to a node that is slow, so the nodes then wait for 10 s of silence. */
-    CLOSE_DOES_NOT_COUNT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED, ENDED_WITHOUT_CONNECTION), 11_000, 499),
+    CLOSE_DOES_NOT_COUNT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED, ENDED_WITHOUT_CONNECTION), 11_000, 476),
 
     /**
      * A node whose link to the dead broker is cut still has its connection, or gets heartbeats after its death. That
@@ -102,7 +102,7 @@ enum KnownException {
 
     /**
      * A live master that was removed returns at its next registration that gets through. Stock drops it too, but also
-     * holds an election, after which the brokers register at once. The nodes hold none while it feeds a slave.
+     * holds an election, after which the brokers register at once. The nodes hold none while it replicates to a slave.
      * Likewise, a slave whose registration found no quorum learns its master's address only at the next one.
      */
     NEXT_REGISTRATION(Set.of(NO_SENDS), Set.of(SENDS_NEED_ITS_REGISTRATION), 50_000, 389),

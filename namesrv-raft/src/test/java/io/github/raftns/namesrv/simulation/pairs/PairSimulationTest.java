@@ -36,6 +36,7 @@ class PairSimulationTest {
                 "1,PLAIN_PAIR,MASTER_ALONE,idle,DIRECT,NODE_PAUSES,8000,MOST_BROKERS_KILLED_WITH_ADDRESSES",
                 "3,PLAIN_PAIR,ALL_IN_SYNC,idle,DIRECT,MASTER_HANGS,25000,SLAVE_RESTARTS_EMPTY",
                 "3,PLAIN_PAIR,ALL_IN_SYNC,busy,DIRECT,MASTER_KILLED,750,SLAVE_KILLED",
+                "3,PLAIN_PAIR,ALL_IN_SYNC,busy,DROPPED,QUORUM_LOST,400,BROKERS_REFUSED",
                 "3,GROUP_OF_TWO,MASTER_ALONE,busy,DIRECT,SLAVE_LAGS,5500,MASTER_KILLED");
         List<Case> cases = Stream.concat(events, Stream.of(FailoverBug.values()).map(bug -> bug.events))
                 .flatMap(each -> roundsOf(each).stream())

@@ -174,7 +174,7 @@ final class RaftnsServers implements Servers {
 
     @Override
     public Map<String, Listing> route(int server, TopicName topic) {
-        RouteView view = nodes.get(server).views().view();
+        RouteView view = nodes.get(server).viewFor(topic);
         return lastRoutes
                 .compute(
                         topic,

@@ -51,7 +51,7 @@ class PackedBucketFilterTest {
         List<TopicName> names = namesOf(0);
         BrokerName first = new BrokerName("first");
         PackedBucket own = chunkOf(names.subList(0, 10));
-        TopicBucket bucket = new TopicBucket().with(first, own);
+        TopicBucket bucket = new TopicBucket(new RouteCache(0)).with(first, own);
 
         TopicBucket successor = bucket.with(new BrokerName("second"), chunkOf(names.subList(8, 12)))
                 .without(first, own);
@@ -67,7 +67,7 @@ class PackedBucketFilterTest {
         List<TopicName> names = namesOf(0);
         Random random = new Random(1);
         Map<BrokerName, PackedBucket> packedBuckets = new HashMap<>();
-        TopicBucket bucket = new TopicBucket();
+        TopicBucket bucket = new TopicBucket(new RouteCache(0));
         for (int step = 0; step < 500; step++) {
             BrokerName broker = new BrokerName("b" + random.nextInt(20));
             PackedBucket former = packedBuckets.remove(broker);
