@@ -124,6 +124,8 @@
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <flatten-maven-plugin.version>1.10.2</flatten-maven-plugin.version>
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
+    <pitest-maven.version>1.30.2</pitest-maven.version>
+    <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
 
     <!-- How many test classes run at a time. Integration tests wait more than they compute. -->
     <test.forks>2</test.forks>

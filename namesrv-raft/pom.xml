@@ -207,4 +207,53 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Makes each condition of the rules of failover and liveness always true, then always false. See CONTRIBUTING.md. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <mutation.classes>*.broker.failover.*Rules,*.broker.failover.MasterFailure*,*.broker.failover.ConfirmedOffset,*.broker.liveness.LivenessRules,*.broker.liveness.SelfPreservation</mutation.classes>
+        <mutation.tests>*.broker.failover.*Test,*.broker.liveness.*Test,*.simulation.failover.*Test</mutation.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest-maven.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5-plugin.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <targetClasses>${mutation.classes}</targetClasses>
+                  <targetTests>${mutation.tests}</targetTests>
+                  <!-- Its random runs would take half of the time. -->
+                  <excludedTestClasses>*.FailoverSimulationTest</excludedTestClasses>
+                  <mutators>REMOVE_CONDITIONALS</mutators>
+                  <threads>2</threads>
+                  <mutationUnitSize>100</mutationUnitSize>
+                  <!-- A test that times out counts as having noticed the change, so a busy machine must not cause that. -->
+                  <timeoutConstant>60000</timeoutConstant>
+                  <outputFormats>HTML,XML</outputFormats>
+                  <parseSurefireArgLine>false</parseSurefireArgLine>
+                  <argLine>${node.jvm.flags} -XX:+UseSerialGC -Xmx2g -Draftns.basedir=${maven.multiModuleProjectDirectory}</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -91,7 +91,7 @@ final class SelfPreservation {
     }
 
     private static Set<BrokerKey> scope(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> atRisk) {
-        if (atRisk.isEmpty()) {
+        if (atRisk.isEmpty()) { // only saves the grouping below, at almost every tick
             return Set.of();
         }
         if (all.size() >= ALL_MIN && atRisk.size() * 2 > all.size()) {

@@ -100,6 +100,40 @@ class SelfPreservationTest {
     }
 
     @Test
+    void selfPreservationLingersSoThatIntermittentSilenceIsOneEpisode() {
+        List<String> names = List.of("a", "b", "c", "d");
+        names.forEach(world::proven);
+        names.forEach(name -> world.behaves(name, ProbeResult.SILENT));
+        world.pass(30_000);
+
+        names.forEach(name -> world.heartbeat(name, world.epochOf(name)));
+        world.pass(2_000);
+
+        assertThat(world.service.selfPreservationOn()).isTrue();
+    }
+
+    @Test
+    void theEndOfALeadershipWithoutSelfPreservationReportsNothing() {
+        world.proven("a");
+
+        world.follows();
+        world.pass(1_000);
+
+        assertThat(world.count(Transition.GUARD_OFF)).isZero();
+    }
+
+    @Test
+    void oneSilentBrokerOfAPairIsNotProtected() {
+        world.proven(LivenessWorld.of("a").in("pair"));
+        world.proven(LivenessWorld.of("b").in("pair"));
+        world.behaves("a", ProbeResult.SILENT);
+
+        world.pass(15_000);
+
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @Test
     void halfOfThemIsNotMost() {
         for (String name : List.of("a", "b", "c", "d")) {
             world.proven(name);
