@@ -255,7 +255,7 @@ public final class RaftReplication implements AutoCloseable {
                 loop::appliedBytes,
                 snapshots::latest,
                 // A node that healed from a snapshot of before finalizing could accept plain peers.
-                () -> membership.get().requiresTls() && !snapshots.latestRequiresTls(),
+                () -> membership.get().requiresTls() && snapshots.isLatestFromBeforeTls(),
                 this::snapshotNow,
                 config.limits().replayEntriesMax());
         toClose.push(replay.watch(timers)::cancel);

@@ -53,7 +53,10 @@ class WatchIT {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        cluster = Cluster.start(directory, Map.of("raft.maxStaleness", MAX_STALENESS.toMillis() + "ms"));
+        // The writer stops at the first node that takes a topic, so a node that is cut off must take none.
+        cluster = Cluster.start(
+                directory,
+                Map.of("raft.maxStaleness", MAX_STALENESS.toMillis() + "ms", "raft.withoutQuorum", "keep-routes"));
     }
 
     /** A broker's topics grow in number, one after the other, while every node is lost once, in one way or another. */

@@ -84,9 +84,9 @@ public final class Snapshots {
         return latest;
     }
 
-    /** Returns whether the feature level in the last snapshot closes the Raft port. Any thread may call. */
-    public boolean latestRequiresTls() {
-        return latestRequiresTls;
+    /** Returns whether the state's feature level closes the Raft port, and the last snapshot's does not. Any thread. */
+    public boolean isLatestFromBeforeTls() {
+        return !latestRequiresTls && state.requiresTls();
     }
 
     /** Returns the last snapshot that this node took. Any thread may call. */
@@ -150,7 +150,7 @@ public final class Snapshots {
             }
         }
         if (index.compareTo(point.index()) <= 0) {
-            latestRequiresTls = state.requiresTls() && state.requiresTls(checkpoint);
+            latestRequiresTls = state.requiresTls() && (index.equals(point.index()) || state.requiresTls(checkpoint));
             return false; // replay continues from the snapshot and reaches the state's last entry
         }
         VerifiedCheckpoint verified = CheckpointVerifier.verify(checkpoint);
