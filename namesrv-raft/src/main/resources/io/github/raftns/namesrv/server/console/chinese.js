@@ -370,7 +370,8 @@ export const MEANINGS = {
     "顺序消息配置没有包含路由中的部分 Broker，生产者不会向它们发送。修改该配置会改变消息键与队列的对应关系。",
   "order-unusable": "生产者无法从顺序消息配置中得到任何队列。修改该配置会改变消息键与队列的对应关系。",
   "no-leader": "本节点联系不上 Leader，它所知的路由可能已过时。可用“ns status”查看缺少哪些节点。",
-  "name-conflict": "有两个 Broker 使用相同的名称和 ID，客户端同一时刻只能访问其中一个，因此两者都可能存有未消费的消息。请为其中一个改名，并保留其存储，直到消息被消费完。",
+  "name-conflict":
+    "有两个 Broker 使用相同的名称和 ID，客户端同一时刻只能访问其中一个，因此两者都可能存有未消费的消息。请为其中一个改名，并保留其存储，直到消息被消费完。",
   provisional: "这是临时路由，依据的是没有 Leader 期间连到本节点的 Broker。请启动缺失的节点。",
   elected: "该组当前的 Master 由选举产生。可用“ns failover status”查看各副本。",
   // summaries of a route
