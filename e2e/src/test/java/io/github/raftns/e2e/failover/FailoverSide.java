@@ -299,8 +299,8 @@ final class FailoverSide implements AutoCloseable {
         brokers().forEach(broker -> brokerAt.put(broker.address(), broker));
     }
 
-    /** Sends large messages to the master until so many are acknowledged, or one is not. */
-    void sendLarge(int count, int bytes) {
+    /** Sends to the step's master, whatever the routes say, until so many are acknowledged or one is not. */
+    void sendToMaster(int count, int bytes) {
         try (RawMessageClient client = newClient()) {
             for (int i = 0; i < count; i++) {
                 Acknowledgement next =
@@ -308,10 +308,10 @@ final class FailoverSide implements AutoCloseable {
                 if (!client.send(master.address(), next.number(), bytes)) {
                     return;
                 }
-                record(GROUP, "large", next);
+                record(GROUP, "direct", next);
             }
         } catch (IOException failure) {
-            LOG.info("{}: a large message under {} failed: {}", schedule.name(), kind, failure.toString());
+            LOG.info("{}: a message to the master under {} failed: {}", schedule.name(), kind, failure.toString());
         }
     }
 

@@ -68,6 +68,10 @@ final class FaultInjector {
             inject(slow.step());
             awaitWritableGroup();
             delaySyncs(Duration.ZERO);
+        } else if (step instanceof Step.MasterCutOff) {
+            cutOffMaster();
+        } else if (step instanceof Step.MasterKilledAheadOfItsSlaves) {
+            killMasterAheadOfItsSlaves();
         } else {
             injectFault((Fault) step);
         }
@@ -123,6 +127,28 @@ final class FaultInjector {
                 .execute(resumed);
         injectFault(step.during());
         assertThat(resumed).succeedsWithin(WAIT_LIMIT);
+    }
+
+    private void cutOffMaster() throws InterruptedException {
+        List<PacketFilter> filters =
+                filter(side -> PacketFilter.dropBetween(side.hostsOf(Part.MASTER), side.hostsOf(Part.SERVERS)));
+        await().during(PARTITION).forever().pollInSameThread().until(() -> {
+            sides.forEach(side -> side.sendToMaster(1, 0));
+            return true;
+        });
+        awaitWritableGroup();
+        remove(filters);
+    }
+
+    private void killMasterAheadOfItsSlaves() throws InterruptedException {
+        List<PacketFilter> filters =
+                filter(side -> PacketFilter.dropAll(side.hostsOf(Part.MASTER), side.hostsOf(Part.SLAVES)));
+        letPass(HEARTBEATS_AGE);
+        List<RestartableProcess> masters = onAllSides(side -> side.processesOf(Part.MASTER));
+        kill(masters);
+        letPass(PAST_TIMEOUT);
+        masters.forEach(RestartableProcess::restart);
+        remove(filters);
     }
 
     private void shutDown(List<RestartableProcess> masters) throws InterruptedException {
@@ -212,7 +238,7 @@ final class FaultInjector {
                 side -> side.processesOf(Part.SLAVES).stream().skip(1).toList());
         pause(lagging);
         if (schedule.settings().contains(Setting.TWO_IN_SYNC_REPLICAS)) {
-            sides.forEach(side -> side.sendLarge(LARGE_MESSAGES, LARGE_MESSAGE_BYTES));
+            sides.forEach(side -> side.sendToMaster(LARGE_MESSAGES, LARGE_MESSAGE_BYTES));
         }
         letPass(Duration.ofMillis(1500));
         pause(masters);

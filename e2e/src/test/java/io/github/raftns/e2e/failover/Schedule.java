@@ -85,7 +85,7 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
             settings.addAll(beginnings.get(seed - 1).settings());
             steps.add(beginnings.get(seed - 1).step());
         }
-        for (Setting setting : Setting.values()) {
+        for (Setting setting : Setting.OF_SEEDS) {
             if (random.nextInt(SETTING_ODDS) == 0 && !conflicts(setting, settings)) {
                 settings.add(setting);
             }

@@ -1,7 +1,9 @@
 package io.github.raftns.e2e.failover;
 
 import io.github.raftns.lab.rocketmq.StockCredentials;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Lists the ways in which a schedule may differ from one server and a pair of brokers with {@code
@@ -24,7 +26,11 @@ enum Setting {
     /** Each broker has a proxy on its host, through which it is called and calls the servers that its file lists. */
     PROXY,
     /** The third replica copies the log, but never joins the SyncStateSet. */
-    ASYNC_LEARNER;
+    ASYNC_LEARNER,
+    /** The master acknowledges without its slaves. No seed has this, since timing would decide what a kill loses. */
+    MASTER_ACKNOWLEDGES_ALONE;
+
+    static final Set<Setting> OF_SEEDS = EnumSet.complementOf(EnumSet.of(MASTER_ACKNOWLEDGES_ALONE));
 
     /** Returns the keys for a broker of a group with that many replicas. */
     Map<String, String> brokerProperties(int replicas) {
@@ -33,6 +39,7 @@ enum Setting {
             case PROXY -> Map.of("bindAddress", SideNetwork.BEHIND_PROXY);
             case TWO_IN_SYNC_REPLICAS ->
                 replicas == 1 ? Map.of() : Map.of("allAckInSyncStateSet", "false", "inSyncReplicas", "2");
+            case MASTER_ACKNOWLEDGES_ALONE -> Map.of("allAckInSyncStateSet", "false");
             case SLOW_HEARTBEATS -> Map.of("brokerHeartbeatInterval", "4000");
             case ROCKSDB_STORE -> Map.of("storeType", "defaultRocksDB");
             case SPLIT_REGISTRATION -> Map.of("enableSplitRegistration", "true");

@@ -32,6 +32,12 @@ sealed interface Step {
      */
     record LaggingReplicaStarts(Fault during, int delayMillis) implements Step {}
 
+    /** Cuts the master off from the servers, while its slaves and a producer that keeps its route still reach it. */
+    record MasterCutOff() implements Step {}
+
+    /** Stalls the replication while the master acknowledges alone, and then kills and restarts the master. */
+    record MasterKilledAheadOfItsSlaves() implements Step {}
+
     /** Takes a step that restarts no server, while each sync of the servers is slow. */
     record WithSlowSyncs(Step step) implements Step {}
 

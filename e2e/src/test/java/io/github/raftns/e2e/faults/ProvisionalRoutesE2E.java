@@ -69,8 +69,7 @@ final class ProvisionalRoutesE2E {
     }
 
     private static int send(Socket broker, byte[] request) throws IOException {
-        broker.getOutputStream().write(request);
-        return RawClient.read(broker).code();
+        return RawClient.exchange(broker, request).code();
     }
 
     private static void awaitGauge(RaftnsNode node, String name, long value) {

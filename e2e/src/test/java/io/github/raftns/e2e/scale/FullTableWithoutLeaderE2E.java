@@ -92,21 +92,16 @@ final class FullTableWithoutLeaderE2E {
                 "false",
                 "heartbeatTimeoutMillis",
                 Long.toString(lease.toMillis()));
-        return ask(brokers, RawClient.frame(RequestCode.REGISTER_BROKER, fields, TABLE));
+        return RawClient.exchange(brokers, RawClient.frame(RequestCode.REGISTER_BROKER, fields, TABLE));
     }
 
     private static void lookUpAll(RaftnsNode node) throws IOException {
         try (Socket client = connect(node)) {
             for (int topic = 0; topic < TOPICS; topic++) {
                 byte[] lookup = RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", "topic-" + topic));
-                assertThat(ask(client, lookup).code()).isZero();
+                assertThat(RawClient.exchange(client, lookup).code()).isZero();
             }
         }
-    }
-
-    private static RawResponse ask(Socket socket, byte[] request) throws IOException {
-        socket.getOutputStream().write(request);
-        return RawClient.read(socket);
     }
 
     private static Socket connect(RaftnsNode node) throws IOException {

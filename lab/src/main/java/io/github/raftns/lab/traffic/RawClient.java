@@ -102,6 +102,12 @@ public final class RawClient {
                 .bytes();
     }
 
+    /** Sends an encoded request on an open connection, and reads the reply. */
+    public static RawResponse exchange(Socket socket, byte[] request) throws IOException {
+        socket.getOutputStream().write(request);
+        return read(socket);
+    }
+
     /** Reads the next reply from a connection. */
     public static RawResponse read(Socket socket) throws IOException {
         return response(RawPeer.wrap(socket).readReply());

@@ -203,7 +203,7 @@ public final class NodeCore {
         isolation = new IsolationMonitor(
                 raft.leaderAge(),
                 config.handlers().maxStaleness(),
-                config.withoutQuorum() == WithoutQuorum.FOLLOW_BROKERS,
+                config.withoutQuorum().keepsClients(),
                 metrics);
 
         BrokerContacts contacts = new BrokerContacts(clock, this::routedView);

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.rpc.model.Printable;
@@ -91,7 +90,7 @@ final class StartupGate {
     /** Lifts the age limit under {@code follow-brokers}, and for a node that cannot write and so cannot catch up. */
     private Duration oldestStateToServe() {
         Duration configured = parts.config.serveStaleFor();
-        return parts.config.lifecycle().withoutQuorum() == WithoutQuorum.FOLLOW_BROKERS
+        return parts.config.lifecycle().withoutQuorum().startsWithStateOfAnyAge()
                         || (parts.storage.whyUnwritable().isPresent() && !configured.isZero())
                 ? StaleStart.ANY_AGE
                 : configured;

@@ -68,7 +68,7 @@ final class RegistrationEvaluator {
     /** Holds when a broker's repeated claim of another's id was first refused. A new leader refuses it once more. */
     private final Map<Repeat, Long> refusedRepeats = new HashMap<>();
 
-    /** Holds since when a master has not answered the probes for a broker that was refused in its favour before. */
+    /** Holds since when a master has not answered the probes for a broker that claims its id. */
     private final Map<Repeat, Long> silentMasters = new HashMap<>();
 
     /** @param ports its proposer completes each outcome on the proposal thread */
@@ -220,29 +220,23 @@ final class RegistrationEvaluator {
                                 return completedStage(new Done(ProposalManager.notLeader(
                                         ports.leadership().current())));
                             }
-                            return isMasterGone(facts, ended.get())
+                            return isSilentFor(second.silence(), facts, ended.get())
                                     ? completedStage(new DecideAgain(facts.retries(), FormerProcess.ENDED))
                                     : refuseSecondMaster(facts, second);
                         },
                         ports.thread());
     }
 
-    /**
-     * A broker that was refused before has not moved, and so can wait for a second probe. One probe also fails in a
-     * short pause of the master, or before the master has found restarted nodes.
-     */
-    private boolean isMasterGone(RegistrationFacts facts, boolean isSilent) {
+    /** Notes the result of a probe, and returns whether the master has now failed its probes for so long. */
+    private boolean isSilentFor(Duration silence, RegistrationFacts facts, boolean isSilent) {
         Repeat claim = new Repeat(facts.broker(), facts.stored().epoch());
-        if (!isSilent
-                || !facts.masterOrder()
-                        .precedes(facts.stored().address(), facts.broker().address())) {
+        if (!isSilent) {
             silentMasters.remove(claim);
-            return isSilent;
+            return false;
         }
         forgetFormerHolders(silentMasters, facts.view());
         long nowNanos = facts.request().enteredNanos();
-        return nowNanos - silentMasters.computeIfAbsent(claim, first -> nowNanos)
-                >= RegistrationRules.WAIT_MAX.toNanos();
+        return nowNanos - silentMasters.computeIfAbsent(claim, first -> nowNanos) >= silence.toNanos();
     }
 
     /** The claim is refused even if the order cannot be stored. The broker's next registration then tries again. */

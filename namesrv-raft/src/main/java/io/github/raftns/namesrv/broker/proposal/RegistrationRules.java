@@ -104,8 +104,10 @@ final class RegistrationRules {
      * address would prove less, since a moved broker's former address may belong to another process by now.
      *
      * @param order what the {@link MasterOrder} is to be if the claim is refused
+     * @param silence for how long the master must have failed its probes. A broker that was refused before has not
+     *     moved, and so can wait for a second probe. One also fails in a short pause, or after the nodes' restart.
      */
-    record RefuseIfMasterAnswers(Outcome.Refused refusal, MasterOrder order) implements Decision {}
+    record RefuseIfMasterAnswers(Outcome.Refused refusal, MasterOrder order, Duration silence) implements Decision {}
 
     /** Deletes the {@link MasterOrder}, since an election or an operator has made one of its brokers a slave. */
     record EndMasterOrder() implements Decision {}
@@ -185,13 +187,14 @@ final class RegistrationRules {
         if (rival.filter(master -> order.precedes(address, master.address())).isPresent()) {
             return Optional.empty();
         }
-        boolean isKnownSecond = rival.filter(master -> order.precedes(master.address(), address))
-                .isPresent();
+        boolean isKnownSecond = claim.followsMasterIn(order);
         return staleRepeat(facts, claim)
                 .filter(repeat -> !isKnownSecond)
                 .or(() -> rival.filter(master -> !master.isFenced() && facts.formerProcess() != FormerProcess.ENDED)
                         .map(master -> new RefuseIfMasterAnswers(
-                                claim.refusalInFavourOf(master), order.afterRefusal(master.address(), address))));
+                                claim.refusalInFavourOf(master),
+                                order.afterRefusal(master.address(), address),
+                                isKnownSecond ? WAIT_MAX : Duration.ZERO)));
     }
 
     private static Optional<Decision> staleRepeat(RegistrationFacts facts, IdClaim claim) {

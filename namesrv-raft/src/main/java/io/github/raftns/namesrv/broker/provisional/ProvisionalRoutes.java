@@ -117,7 +117,7 @@ public final class ProvisionalRoutes {
     /** Returns whether a topic that the copy lacks counts as not existing. */
     public boolean knowsAllTopics() {
         return isInUse()
-                && (mode == WithoutQuorum.FOLLOW_BROKERS
+                && (mode.deniesTopicsAtOnce()
                         || (withoutLeader && coverage.isComplete(ports.clock().nanoTime())));
     }
 
@@ -211,8 +211,7 @@ public final class ProvisionalRoutes {
                     target.view().configuration().masterOrder(report.broker().name());
             if (isAbsent(holder)) {
                 target.remove(holder);
-            } else if (claim.rivalMaster().isPresent()
-                    && order.precedes(holder.address(), report.broker().address())) {
+            } else if (claim.followsMasterIn(order)) {
                 return claim.refusalInFavourOf(holder);
             }
         }

@@ -15,4 +15,17 @@ public enum WithoutQuorum {
     public boolean hasProvisionalRoutes() {
         return this != KEEP_ROUTES;
     }
+
+    public boolean keepsClients() {
+        return this == FOLLOW_BROKERS;
+    }
+
+    /** Returns whether an unknown topic gets {@code TOPIC_NOT_EXIST} before the brokers have registered again. */
+    public boolean deniesTopicsAtOnce() {
+        return this == FOLLOW_BROKERS;
+    }
+
+    public boolean startsWithStateOfAnyAge() {
+        return this == FOLLOW_BROKERS;
+    }
 }

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.StockTiming;
 import java.util.Comparator;
@@ -68,6 +69,14 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
     /** Returns the master at another address whose id is claimed without an election. */
     public Optional<ReplicaRecord> rivalMaster() {
         return holderElsewhere().filter(holder -> holder.key().id().isMaster() && !isElectedOver(holder));
+    }
+
+    /** Returns whether the cluster has refused this claimant in favour of the present master before. */
+    public boolean followsMasterIn(MasterOrder order) {
+        return rivalMaster()
+                .filter(master ->
+                        order.precedes(master.address(), registration.broker().address()))
+                .isPresent();
     }
 
     public Outcome.Refused refusalInFavourOf(ReplicaRecord holder) {
