@@ -209,6 +209,14 @@ final class GroundTruth implements PeerTrafficListener {
         }
     }
 
+    /** A registration that changes nothing renews the lease when the leader confirms it. */
+    @Override
+    public void answered(LeaderRequest request, Outcome outcome) {
+        if (request instanceof LeaderRequest.Register register && outcome instanceof Outcome.Unchanged) {
+            echoes.put(register.registration().broker().key(), world.now());
+        }
+    }
+
     @Override
     public void handedOver(SimulatedNode by, LeaderRequest request) {
         forwarded(request);

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
@@ -8,6 +9,9 @@ import io.github.raftns.namesrv.state.request.LeaderRequest;
 public interface PeerTrafficListener {
     /** Called when a forwarded request has reached another node. */
     default void forwarded(LeaderRequest request) {}
+
+    /** The leader answers the request, perhaps after it has probed the broker for a second. */
+    default void answered(LeaderRequest request, Outcome outcome) {}
 
     /** Called when a node passes a request to the leader, which may be itself, whether or not the request arrives. */
     default void handedOver(SimulatedNode by, LeaderRequest request) {}

@@ -180,7 +180,7 @@ public final class SimulatedNode {
             @Override
             public CompletionStage<Outcome> handle(LeaderRequest request) {
                 listener.handedOver(SimulatedNode.this, request);
-                return own.handle(request);
+                return own.handle(request).whenComplete((outcome, _) -> listener.answered(request, outcome));
             }
 
             @Override

@@ -1,5 +1,9 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Objects;
+import java.util.List;
 import io.github.raftns.testkit.Group;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +15,13 @@ class FailoverSimulationE2E {
     @Test
     void theInvariantsHoldForManyMoreSeeds() {
         long first = Long.parseLong(System.getProperty("raftns.seed", "41"));
-        LongStream.range(first, first + 960).parallel().forEach(FailoverSimulationTest::assertInvariants);
-    }
+        List<String> failures = LongStream.range(first, first + 960)
+                .parallel()
+                .mapToObj(seed -> catchThrowable(() -> FailoverSimulationTest.assertInvariants(seed)))
+                .filter(Objects::nonNull)
+                .map(Throwable::toString)
+                .toList();
+
+        assertThat(failures).isEmpty();
+}
 }

@@ -398,7 +398,7 @@ public final class ModelBroker {
                 .setAddress(address)
                 .setEpoch(log.lastEpoch())
                 .setMaxOffset(log.size() + extraOffset)
-                .setConfirmOffset(Math.min(confirmed, log.size()) + extraOffset)
+                .setConfirmOffset(confirmedMessages() + extraOffset)
                 .setPriority(priority)
                 .setTimeoutMillis(settings.timeoutSeconds() * 1_000L)
                 .build();
@@ -581,5 +581,9 @@ public final class ModelBroker {
                         next.accept(reply);
                     }
                 });
+    }
+
+    int confirmedMessages() {
+        return Math.min(confirmed, log.size());
     }
 }

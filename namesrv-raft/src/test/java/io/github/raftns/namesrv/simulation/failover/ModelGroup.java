@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import java.util.function.Predicate;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerName;
@@ -161,11 +162,16 @@ public final class ModelGroup {
 
     /** Call it after a long time without a fault, and with a leader. */
     void checkMaster() {
-        boolean canHaveOne = brokers.stream()
-                .anyMatch(broker -> row().roles().inSync().contains(broker.id)
-                        && broker.state == ModelBroker.State.RUNNING
-                        && broker.cutFrom.isEmpty());
-        boolean hasOne = brokers.stream()
+        List<ModelBroker> members = brokers.stream()
+                .filter(broker -> row().roles().inSync().contains(broker.id))
+                .toList();
+        Predicate<ModelBroker> isHeard = broker -> broker.state == ModelBroker.State.RUNNING && broker.cutFrom.isEmpty();
+        // An election rightly waits for an absent member that has confirmed messages beyond the candidate's log.
+        boolean canHaveOne = members.stream()
+                .filter(isHeard)
+                .anyMatch(candidate -> members.stream()
+                        .allMatch(other -> isHeard.test(other) || other.confirmedMessages() <= candidate.log.size()));
+boolean hasOne = brokers.stream()
                 .anyMatch(broker -> broker.state == ModelBroker.State.RUNNING
                         && broker.isElectedMaster()
                         && (routedMaster().equals(Optional.of(broker.address)) || isAwaited(broker)));
