@@ -82,10 +82,7 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
-    # With the default inlining, the optimizing compiler takes half of a node's CPU time for minutes after a start.
-    -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500
-    # With the default thresholds, compiling code that only the start runs takes a fifth of the start's CPU time.
-    -XX:CompileThresholdScaling=3
+    "@$RAFTNS_HOME/bin/lib/compilers.jvm"
     ${processors:+"$processors"}
     "${archive_flags[@]}"
     "${users[@]}"

@@ -9,15 +9,18 @@ import io.github.raftns.bench.load.FloodTiming;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +45,8 @@ final class MixedShutdownE2E {
     @Test
     void noUnregistrationIsRefusedWhenAllBrokersShutDownAtOnce() throws Exception {
         try (Lab lab = Lab.open("mass-shutdown")) {
-            assertThat(registerAndShutDown(start(lab)).refusals()).isZero();
+            assertThat(registerAndShutDown(start(lab, TestJvm.classPath())).refusals())
+                    .isZero();
         }
     }
 
@@ -59,10 +63,11 @@ final class MixedShutdownE2E {
     private static void assertSameBytesUnderLeader(int leader) throws InterruptedException, IOException {
         String formerClasses = FormerRelease.latest().nodeClassPath();
         try (Lab lab = Lab.open("mixed-shutdown")) {
-            RaftnsCluster cluster = start(lab);
-            RaftnsNode former = cluster.nodes().get(0);
-            former.process().restartWith(formerClasses, WAIT_LIMIT);
-            cluster.awaitReady(WAIT_LIMIT);
+            RaftnsCluster cluster = start(lab, formerClasses); // a cluster that this code founds has too high a level
+            for (RaftnsNode node : cluster.nodes().subList(1, NODES)) {
+                node.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
+                cluster.awaitReady(WAIT_LIMIT);
+            }
             cluster.makeLeader(cluster.nodes().get(leader), WAIT_LIMIT);
 
             registerAndShutDown(cluster);
@@ -72,8 +77,14 @@ final class MixedShutdownE2E {
         }
     }
 
-    private static RaftnsCluster start(Lab lab) throws InterruptedException {
-        RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup(), Map.of(), List.of("-Xmx1g"));
+    private static RaftnsCluster start(Lab lab, String classPath) throws InterruptedException {
+        RaftnsCluster cluster = RaftnsCluster.start(
+                lab,
+                Collections.nCopies(NODES, NodePlace.LOOPBACK),
+                new ReadyzLeaderLookup(),
+                Map.of(),
+                List.of("-Xmx1g"),
+                classPath);
         cluster.awaitReady(WAIT_LIMIT);
         return cluster;
     }

@@ -21,6 +21,7 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.OtherRelease;
@@ -100,7 +101,7 @@ final class ThinLinksE2E {
     void aLinkThatIsBothLongAndSlowNeedsALongerElectionTimeout() throws Exception {
         start(
                 LinkQuality.ofRoundTrip(Duration.ofMillis(250)).withMegabitsPerSecond(5),
-                Map.of("raft.electionTimeout", "3s"));
+                NameServerSpec.raftns().with(Map.of("raft.electionTimeout", "3s")));
 
         assertFloodKeepsTheLeader("250 ms, 5 Mbit/s, election timeout 3 s", BROKERS, TOPICS);
     }
@@ -123,13 +124,12 @@ final class ThinLinksE2E {
 
     @Test
     void followersOfTheFormerReleaseTakeHeartbeatsAheadOfEntries() throws Exception {
-        String former = FormerRelease.latest().nodeClassPath();
-        start(LINK.withMegabitsPerSecond(10));
+        start(
+                LINK.withMegabitsPerSecond(10),
+                NameServerSpec.raftns().from(FormerRelease.latest().nodeClassPath()));
         RaftnsNode current = cluster.nodes().get(0);
-        for (RaftnsNode node : cluster.without(current).nodes()) {
-            node.process().restartWith(former, WAIT_LIMIT);
-            cluster.awaitReady(WAIT_LIMIT);
-        }
+        current.process().restartWith(TestJvm.classPath(), WAIT_LIMIT);
+        cluster.awaitReady(WAIT_LIMIT);
         cluster.makeLeader(current, WAIT_LIMIT);
 
         assertFloodKeepsTheLeader("10 Mbit/s, followers of the former release", BROKERS, TOPICS);
@@ -200,14 +200,12 @@ final class ThinLinksE2E {
     }
 
     private void start(LinkQuality quality) throws InterruptedException {
-        start(quality, Map.of());
+        start(quality, NameServerSpec.raftns());
     }
 
-    private void start(LinkQuality quality, Map<String, String> settings) throws InterruptedException {
+    private void start(LinkQuality quality, NameServerSpec nodes) throws InterruptedException {
         sites = network.sites(SITES, quality);
-        cluster = NameServerSpec.raftns()
-                .at(sites.stream().map(NodePlace::on).toList())
-                .with(settings)
+        cluster = nodes.at(sites.stream().map(NodePlace::on).toList())
                 .withControllers(true)
                 .withFlags(List.of("-Xms1g", "-Xmx1g"))
                 .start(lab)

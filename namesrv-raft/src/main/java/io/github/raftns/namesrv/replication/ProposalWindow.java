@@ -8,6 +8,10 @@ import java.util.Queue;
  * election waits behind them, and every ReadIndex waits until all committed entries are applied. Further proposals wait
  * here. Thread-safe; never blocks.
  *
+ * <p>Proposals that wait together are released together, as a <em>wave</em> that shares its Raft round. JRaft holds at
+ * most two waves of half the window each, so that the links stay busy and a second write does not wait for the first.
+ * While an urgent proposal waits, all are released as soon as they fit.
+ *
  * <p>They are released strictly in arrival order. If a removal, fence or deletion overtook a registration, the
  * registration's delta would be refused with {@code BASE_MOVED}, and its retry would then undo that command.
  *
@@ -21,8 +25,11 @@ final class ProposalWindow {
     private int proposals; // waiting or released; guarded by this
     private long bytes; // of the released ones; guarded by this
     private boolean releasing; // guarded by this
+    private int urgentWaiting; // guarded by this
+    private long openWaveBytes; // 0 unless a wave is being released; guarded by this
+    private int lastWave; // how many proposals it has; guarded by this
 
-    private record Waiting(int bytes, Runnable propose) {}
+    private record Waiting(int bytes, boolean isUrgent, Runnable propose) {}
 
     /**
      * @param proposalsMax the most proposals that may be waiting or released
@@ -38,13 +45,14 @@ final class ProposalWindow {
      * @param propose runs in this or a later call on the window; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */
-    boolean enter(int commandBytes, Runnable propose) {
+    boolean enter(int commandBytes, boolean isUrgent, Runnable propose) {
         synchronized (this) {
             if (proposals >= proposalsMax) {
                 return false;
             }
             proposals++;
-            waiting.add(new Waiting(commandBytes, propose));
+            urgentWaiting += isUrgent ? 1 : 0;
+            waiting.add(new Waiting(commandBytes, isUrgent, propose));
         }
         release();
         return true;
@@ -91,13 +99,29 @@ final class ProposalWindow {
 
     /** Returns null if nothing may be released now. */
     private synchronized Waiting beginRelease() {
+        if (releasing) {
+            return null;
+        }
         Waiting next = waiting.peek();
-        if (releasing || next == null || (bytes > 0 && bytes + next.bytes() > bytesMax)) {
+        if (next == null || (bytes > 0 && bytes + next.bytes() > bytesMax) || !joinsOrBeginsWave(next)) {
+            openWaveBytes = 0;
             return null;
         }
         releasing = true;
         bytes += next.bytes();
+        urgentWaiting -= next.isUrgent() ? 1 : 0;
         return waiting.remove();
+    }
+
+    private boolean joinsOrBeginsWave(Waiting next) {
+        boolean joins = openWaveBytes > 0 && (urgentWaiting > 0 || openWaveBytes + next.bytes() <= bytesMax / 2);
+        boolean holdsTwoWaves = proposals - waiting.size() > lastWave;
+        if (!joins && holdsTwoWaves && urgentWaiting == 0) {
+            return false;
+        }
+        openWaveBytes = (joins ? openWaveBytes : 0) + next.bytes();
+        lastWave = (joins ? lastWave : 0) + 1;
+        return true;
     }
 
     private synchronized void endRelease() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProposalWindowTest {
@@ -11,7 +12,7 @@ class ProposalWindowTest {
     private final List<String> proposed = new ArrayList<>();
 
     private void enter(String name, int bytes) {
-        assertThat(window.enter(bytes, () -> proposed.add(name))).isTrue();
+        assertThat(window.enter(bytes, false, () -> proposed.add(name))).isTrue();
     }
 
     @Test
@@ -29,10 +30,50 @@ class ProposalWindowTest {
     }
 
     @Test
+    void proposalsBehindTwoWavesAreReleasedTogether() {
+        ProposalWindow wide = new ProposalWindow(100, 100);
+        List.of("a", "b", "c", "d").forEach(name -> wide.enter(1, false, () -> proposed.add(name)));
+        assertThat(proposed).containsExactly("a", "b");
+
+        wide.leave(1);
+        wide.enter(1, false, () -> proposed.add("e"));
+        assertThat(proposed).containsExactly("a", "b", "c", "d");
+
+        wide.leave(1);
+        assertThat(proposed).containsExactly("a", "b", "c", "d", "e");
+    }
+
+    @Test
+    void aFloodSettlesAtTwoWavesOfHalfTheWindow() {
+        ProposalWindow wide = new ProposalWindow(100, 160);
+        IntStream.range(0, 50).forEach(number -> wide.enter(10, false, () -> proposed.add("table")));
+        List<Integer> waves = new ArrayList<>();
+
+        while (wide.size() > 0) {
+            int before = proposed.size();
+            wide.leave(10);
+            waves.add(proposed.size() - before);
+        }
+
+        assertThat(waves).filteredOn(size -> size > 0).containsExactly(8, 8, 8, 8, 8, 8);
+    }
+
+    @Test
+    void anUrgentProposalTakesThoseBeforeItAlongAndWaitsForNoWave() {
+        ProposalWindow wide = new ProposalWindow(100, 100);
+        List.of("a", "b", "c").forEach(name -> wide.enter(1, false, () -> proposed.add(name)));
+
+        wide.enter(1, true, () -> proposed.add("removal"));
+        wide.enter(1, false, () -> proposed.add("d"));
+
+        assertThat(proposed).containsExactly("a", "b", "c", "removal");
+    }
+
+    @Test
     void aFullWindowRefusesUntilOneLeaves() {
         List.of("a", "b", "c", "d").forEach(name -> enter(name, 60));
 
-        assertThat(window.enter(1, () -> proposed.add("refused"))).isFalse();
+        assertThat(window.enter(1, false, () -> proposed.add("refused"))).isFalse();
         window.leave(60);
         enter("e", 1);
 
@@ -56,7 +97,7 @@ class ProposalWindowTest {
     @Test
     void aProposalThatEntersWhileOthersAreReleasedDoesNotOvertakeThem() {
         enter("a", 100);
-        window.enter(1, () -> {
+        window.enter(1, false, () -> {
             enter("d", 1);
             proposed.add("b");
         });
@@ -71,9 +112,9 @@ class ProposalWindowTest {
     @Test
     void proposalsThatLeaveWhileTheyAreReleasedDoNotOverflowTheStack() {
         ProposalWindow large = new ProposalWindow(100_000, 1);
-        large.enter(1, () -> {});
+        large.enter(1, false, () -> {});
         for (int waiting = 1; waiting < 100_000; waiting++) {
-            large.enter(1, () -> large.leave(1));
+            large.enter(1, false, () -> large.leave(1));
         }
 
         large.leave(1);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * tables that this node has parsed, so {@code ns brokers} asks every node.
  *
  * <p>A table that lacks a skipped topic may be a chunk or an update of other topics. So a topic is forgotten only when
- * three tables in a row lack it (see {@link TopicReconciler}), when a report with all stored topics lacks it, or when
+ * three tables in a row lack it (see {@link OmittedTopics}), when a report with all stored topics lacks it, or when
  * the broker's epoch ends. Thread-safe.
  */
 public final class SkippedTopics {
@@ -50,12 +50,12 @@ public final class SkippedTopics {
     private synchronized boolean update(RouteView view, Registration registration, List<SkippedTopic> skipped) {
         BrokerIdentity broker = registration.broker();
         ReplicaRecord replica = view.replica(broker.key());
-        boolean isTable = TopicReconciler.isTable(view, registration);
+        boolean isTable = OmittedTopics.isTable(view, registration);
         boolean hasAll = !registration.table().topics().isEmpty() && view.hasOnly(broker.name(), registration.table());
         Map<SkippedTopic, Integer> before = known(replica);
         Map<SkippedTopic, Integer> after = new LinkedHashMap<>(before);
         after.replaceAll((topic, tables) -> isTable ? tables + 1 : tables);
-        after.values().removeIf(tables -> hasAll || tables == TopicReconciler.TABLES_OF_A_PASS);
+        after.values().removeIf(tables -> hasAll || tables == OmittedTopics.TABLES_OF_A_PASS);
         for (SkippedTopic topic : skipped) {
             if (after.containsKey(topic) || after.size() < SkippedTopic.NAMED_MAX) {
                 after.put(topic, 0);
