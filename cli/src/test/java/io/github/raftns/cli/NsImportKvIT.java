@@ -201,7 +201,7 @@ class NsImportKvIT {
 
     @Test
     void anErrorInTheMiddleStopsTheImportAndTheNextRunFinishesIt() throws IOException {
-        String items = IntStream.range(0, 100)
+        String items = IntStream.range(0, 1_000)
                 .mapToObj(i -> "\"k%03d\":\"%d\"".formatted(i, i))
                 .collect(Collectors.joining(","));
         String file = file("{\"configTable\":{\"n\":{" + items + "}}}");
@@ -213,15 +213,29 @@ class NsImportKvIT {
         assertThat(stopped.err())
                 .contains("n/k040 was not confirmed by " + cluster.node(1).address())
                 .contains("it answers code 2: system busy; fix that and run the command again");
-        assertThat(stopped.out()).contains("100 items: 40 written", " not tried");
-        assertThat(cluster.node(1).puts.get()).isLessThan(60);
+        assertThat(stopped.out()).contains("1000 items: 40 written", " not tried");
+        assertThat(cluster.node(1).puts.get()).isLessThan(300);
 
         cluster.node(1).putsMax = Integer.MAX_VALUE;
         Ns again = Ns.ask(cluster.all(), "import-kv", file);
 
         assertThat(again.code()).isZero();
-        assertThat(again.out()).contains("100 items: 60 written, 40 equal");
-        assertThat(cluster.node(1).kv).hasSize(100);
+        assertThat(again.out()).contains("1000 items: 960 written, 40 equal");
+        assertThat(cluster.node(1).kv).hasSize(1_000);
+    }
+
+    @Test
+    void moreItemsThanAClusterKeepsAreRefusedBeforeTheFirstWrite() throws IOException {
+        String value = "v".repeat(50_000);
+        String file = file(IntStream.range(0, 600)
+                .mapToObj(number -> "\"key-" + number + "\":\"" + value + "\"")
+                .collect(Collectors.joining(",", "{\"configTable\":{\"mine\":{", "}}}")));
+
+        Ns refused = Ns.ask(cluster.all(), "import-kv", file);
+
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("its items are too large", "at most 4 MiB");
+        assertThat(refused.lines()).isEmpty();
     }
 
     private String file(String content) throws IOException {

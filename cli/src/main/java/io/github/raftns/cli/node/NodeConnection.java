@@ -17,6 +17,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
@@ -275,6 +276,11 @@ public final class NodeConnection implements AutoCloseable {
     /** Returns the names of all topics, as the JSON that the node sent. */
     public CompletableFuture<EncodedBody> topics() {
         return raw(RequestCode.ALL_TOPICS);
+    }
+
+    /** Asks for the topics of one broker name. A stock server, or a node of 0.7.0, lists all topics instead. */
+    public CompletableFuture<EncodedBody> topicsOfBroker(BrokerName broker) {
+        return raw(RequestCode.ALL_TOPICS, Map.of("brokerName", broker.value()));
     }
 
     /** Returns the names of one cluster's topics, as the JSON that the node sent. */

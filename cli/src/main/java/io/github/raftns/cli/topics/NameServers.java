@@ -75,6 +75,11 @@ public final class NameServers {
                 .groups());
     }
 
+    /** Returns at least the topics of a broker name. */
+    SortedSet<TopicName> topicsOf(BrokerName broker) {
+        return first(server -> decode(server, ask(server, node -> node.topicsOfBroker(broker)), TopicListBody::decode));
+    }
+
     SortedSet<TopicName> topics() {
         return first(server -> decode(server, ask(server, NodeConnection::topics), TopicListBody::decode));
     }

@@ -84,9 +84,18 @@ public final class Placement {
     }
 
     public static Placement read(NameServers servers, Progress progress) {
+        return read(servers, servers.topics(), progress);
+    }
+
+    /** Reads at least the routes of one broker name's topics, which is enough for questions about that name. */
+    public static Placement readAround(BrokerName name, NameServers servers, Progress progress) {
+        return read(servers, servers.topicsOf(name), progress);
+    }
+
+    private static Placement read(NameServers servers, Collection<TopicName> listed, Progress progress) {
         SortedMap<BrokerName, RouteGroup> brokers = servers.brokers();
         SystemTopics system = systemTopics(brokers);
-        List<TopicName> topics = servers.topics().stream()
+        List<TopicName> topics = listed.stream()
                 .filter(topic -> !system.contains(topic) || system.isUsable(topic) || isSwitchedOnBySetting(topic))
                 .toList();
         Map<Holders, Holders> shared = new HashMap<>(); // most topics have the same holders

@@ -79,7 +79,6 @@ final class NodeRuntime implements RaftRuntime {
         this.startup = new StartupGate(parts, port);
         this.console = new Console.Serving(
                 parts.views::view,
-                parts.core::events,
                 parts.core.lostBrokers(),
                 parts.core.clients()::brokerVersions,
                 new MemberRequests(

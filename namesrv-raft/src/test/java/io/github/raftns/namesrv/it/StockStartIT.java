@@ -94,7 +94,9 @@ class StockStartIT {
         int first = FreePorts.clusterBase(3);
         List<Integer> controllerPorts = List.of(first, first + 1, first + 2);
         List<Integer> listenPorts = List.of(port + 4, port + 2, port + 3);
-        assertThat(CommandLine.nsInThisJvm("keygen", home.resolve("cluster.pem").toString()).code()).isZero();
+        assertThat(CommandLine.nsInThisJvm("keygen", home.resolve("cluster.pem").toString())
+                        .code())
+                .isZero();
         for (int node = 0; node < 3; node++) {
             int listenPort = listenPorts.get(node);
             List<String> options = new ArrayList<>(List.of(

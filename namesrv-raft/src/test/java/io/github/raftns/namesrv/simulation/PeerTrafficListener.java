@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 
 /** Observes the messages that nodes send each other. */

@@ -45,7 +45,9 @@ final class SimulatedForwarder implements Forwarder, FailoverPeers {
                 new Outcome.Unknown("no reply from the leader"),
                 node -> arrival(node, delay).thenCompose(arrived -> {
                     listener.forwarded(request);
-                    return node.leaderApi().handle(request).whenComplete((outcome, _) -> listener.answered(request, outcome));
+                    return node.leaderApi()
+                            .handle(request)
+                            .whenComplete((outcome, _) -> listener.answered(request, outcome));
                 }));
     }
 

@@ -27,10 +27,13 @@ final class BodyText {
 
     /** Appends brackets, commas or field names. The text must be ASCII and need no escaping. */
     BodyText structure(String ascii) {
-        reserve(ascii.length());
-        for (int i = 0; i < ascii.length(); i++) {
-            bytes[length++] = (byte) ascii.charAt(i);
-        }
+        return append(ascii.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private BodyText append(byte[] more) {
+        reserve(more.length);
+        System.arraycopy(more, 0, bytes, length, more.length);
+        length += more.length;
         return this;
     }
 
@@ -61,9 +64,30 @@ final class BodyText {
     }
 
     BodyText text(String text) {
-        // This is enough for plain ASCII. The loop reserves more when a character needs it.
-        reserve(text.length() + 2);
+        reserve(1);
         bytes[length++] = '"';
+        byte[] narrow = text.getBytes(StandardCharsets.ISO_8859_1);
+        if (needsNoEscape(narrow)) {
+            append(narrow);
+        } else {
+            appendEscaped(text);
+        }
+        reserve(1);
+        bytes[length++] = '"';
+        return this;
+    }
+
+    /** A question mark may stand for a character that one byte cannot hold. */
+    private static boolean needsNoEscape(byte[] text) {
+        for (byte b : text) {
+            if (b < ' ' || b == 0x7F || b == '"' || b == '\\' || b == '/' || b == '?') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void appendEscaped(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isHighSurrogate(c) && i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))) {
@@ -73,9 +97,6 @@ final class BodyText {
                 single(Character.isSurrogate(c) ? '?' : c);
             }
         }
-        reserve(1);
-        bytes[length++] = '"';
-        return this;
     }
 
     EncodedBody toBody() {

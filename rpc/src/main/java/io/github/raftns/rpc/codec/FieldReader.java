@@ -13,6 +13,7 @@ import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.WriteNumber;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the ext-fields of one request as typed values. Every error names the field and what was expected. */
@@ -33,6 +34,10 @@ final class FieldReader {
 
     BrokerName brokerName() throws InvalidField {
         return named("brokerName", BrokerName::new);
+    }
+
+    Optional<BrokerName> brokerNameIfSaid() throws InvalidField {
+        return fields.get("brokerName") == null ? Optional.empty() : Optional.of(brokerName());
     }
 
     BrokerAddress brokerAddress() throws InvalidField {

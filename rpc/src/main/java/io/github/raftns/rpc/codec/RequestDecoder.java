@@ -123,7 +123,7 @@ public final class RequestDecoder {
             case RequestCode.REGISTER_BROKER -> registration(fields, body);
             case RequestCode.UNREGISTER_BROKER -> new UnregisterBrokerRequest(fields.broker());
             case RequestCode.CLUSTER_INFO -> new ClusterInfoRequest();
-            case RequestCode.ALL_TOPICS -> new TopicListRequest();
+            case RequestCode.ALL_TOPICS -> new TopicListRequest(fields.brokerNameIfSaid());
             case RequestCode.QUERY_DATA_VERSION -> new QueryDataVersionRequest(fields.broker(), dataVersion(body));
             case RequestCode.MEMBER_GROUP -> new MemberGroupRequest(fields.cluster(), fields.brokerName());
             case RequestCode.HEARTBEAT ->

@@ -2,6 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -10,14 +11,18 @@ final class TextListJson {
     private TextListJson() {}
 
     static void write(BodyText json, Iterable<String> texts) {
+        write(json, texts, text -> text);
+    }
+
+    static <T> void write(BodyText json, Iterable<T> items, Function<T, String> textOf) {
         json.structure("[");
         boolean first = true;
-        for (String text : texts) {
+        for (T item : items) {
             if (!first) {
                 json.comma();
             }
             first = false;
-            json.text(text);
+            json.text(textOf.apply(item));
         }
         json.structure("]");
     }

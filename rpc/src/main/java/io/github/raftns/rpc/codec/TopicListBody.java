@@ -19,7 +19,7 @@ public final class TopicListBody {
     public static EncodedBody encode(Collection<TopicName> topics) {
         BodyText json = new BodyText(BodyDialect.LEGACY, 32 + topics.size() * NAME_BYTES);
         json.structure("{\"topicList\":");
-        TextListJson.write(json, () -> topics.stream().map(TopicName::value).iterator());
+        TextListJson.write(json, topics, TopicName::value);
         return json.structure("}").toBody();
     }
 

@@ -1,4 +1,15 @@
 package io.github.raftns.rpc.message;
 
-/** Asks for the names of all topics: {@code ALL_TOPICS} (code 206). */
-public record TopicListRequest() implements Request {}
+import io.github.raftns.rpc.model.BrokerName;
+import java.util.Optional;
+
+/**
+ * Asks for the names of all topics: {@code ALL_TOPICS} (code 206).
+ *
+ * @param broker if present, the topics of that broker name suffice
+ */
+public record TopicListRequest(Optional<BrokerName> broker) implements Request {
+    public TopicListRequest() {
+        this(Optional.empty());
+    }
+}

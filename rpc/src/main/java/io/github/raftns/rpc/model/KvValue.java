@@ -9,6 +9,13 @@ public record KvValue(String text) {
      */
     public static final int LENGTH_MAX = 59_000;
 
+    /**
+     * The size limit for the keys and values of all namespace and item rows. Every node keeps them in memory, and one
+     * namespace must fit into one reply. This is enough for the order configuration of 20,000 topics on ten brokers.
+     * The limit is part of the log format: nodes of two releases that differ here would diverge.
+     */
+    public static final int ALL_ITEMS_BYTES_MAX = 4 << 20;
+
     /** The length of a JSON escape such as {@code \\u0000}. */
     private static final int ESCAPED = 6;
 

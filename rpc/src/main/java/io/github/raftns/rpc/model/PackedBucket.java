@@ -11,6 +11,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /**
  * Holds the topics of one bucket of a {@link TopicSet} in one byte array, ordered by {@linkplain #hash hash} and then
@@ -127,6 +128,33 @@ public final class PackedBucket {
         return records[start] > 0
                 ? new String(records, start + 1, records[start], StandardCharsets.UTF_8)
                 : topicAt(index).name().value();
+    }
+
+    /** Adds the name of the topic at an index to a checksum, in UTF-8. */
+    public void addNameTo(Checksum checksum, int index) {
+        int start = start(index);
+        if (records[start] > 0) {
+            checksum.update(records, start + 1, records[start]);
+        } else {
+            checksum.update(nameAt(index).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns true only if the name at an index sorts after the other one. It decodes nothing. */
+    public boolean hasNameAfter(int index, String other) {
+        int start = start(index);
+        int common = Math.min(records[start], other.length());
+        for (int at = 0; at < common; at++) {
+            if (records[start + 1 + at] != other.charAt(at)) { // bytes beyond ASCII are negative
+                return records[start + 1 + at] > other.charAt(at);
+            }
+        }
+        return false;
+    }
+
+    /** Returns true only if the topic is writable, has write queues, and has no system flag. It decodes nothing. */
+    public boolean isOrdinary(int index) {
+        return TopicRecord.isOrdinary(records, start(index), ends[index]);
     }
 
     public Stream<ReportedTopic> stream() {
@@ -254,7 +282,8 @@ public final class PackedBucket {
         return -low - 1;
     }
 
-    private boolean isSame(int index, PackedBucket other, int otherIndex) {
+    /** Returns whether the topics at two indexes are equal in their names and all their values. */
+    public boolean isSame(int index, PackedBucket other, int otherIndex) {
         return Arrays.equals(
                 records, start(index), ends[index], other.records, other.start(otherIndex), other.ends[otherIndex]);
     }

@@ -62,9 +62,13 @@ public final class Printable {
     }
 
     private static boolean isWord(String text) {
-        return !text.isEmpty()
-                && text.chars()
-                        .noneMatch(c -> Character.isSpaceChar(c) || isSteering((char) c) || "=\"'\\".indexOf(c) >= 0);
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (Character.isSpaceChar(c) || isSteering(c) || "=\"'\\".indexOf(c) >= 0) {
+                return false;
+            }
+        }
+        return !text.isEmpty();
     }
 
     /** Returns whether the character controls the display and is not shown itself. */

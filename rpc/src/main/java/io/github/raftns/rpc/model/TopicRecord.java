@@ -68,6 +68,17 @@ final class TopicRecord {
         return hasOnly(bytes[numbers + NUMBERS], 0) ? numbers + NUMBERS + 1 : -1;
     }
 
+    /** Implements {@link PackedBucket#isOrdinary}. A record in which a number or the name's length is long is not. */
+    static boolean isOrdinary(byte[] bytes, int start, int end) {
+        int numbers = start + 1 + bytes[start];
+        return bytes[start] > 0
+                && end == numbers + NUMBERS + 1
+                && CodedInputStream.decodeZigZag32(bytes[numbers + 1]) > 0
+                && Permission.of(CodedInputStream.decodeZigZag32(bytes[numbers + 2]))
+                        .isWritable()
+                && bytes[numbers + 3] == 0;
+    }
+
     static void write(ReportedTopic topic, CodedOutputStream out) throws IOException {
         TopicConfig config = topic.config();
         out.writeStringNoTag(config.topic().value());

@@ -50,6 +50,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -166,6 +167,8 @@ class RequestDecoderTest {
                 .isEqualTo(new MemberGroupRequest(IDENTITY.cluster(), IDENTITY.name()));
         assertThat(decode(106, "{}", "")).isEqualTo(new ClusterInfoRequest());
         assertThat(decode(206, "{}", "")).isEqualTo(new TopicListRequest());
+        assertThat(decode(206, "{\"brokerName\":\"b\"}", ""))
+                .isEqualTo(new TopicListRequest(Optional.of(new BrokerName("b"))));
     }
 
     @Test

@@ -33,8 +33,16 @@ import tools.jackson.core.exc.UnexpectedEndOfInputException;
  * @param nulls items whose value is null: stock keeps them and answers as if they were not there
  */
 record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
-    private static final long BYTES_MAX = 64L << 20;
+    /** Leaves room for escapes, indentation and UTF-16 around the most items that a cluster keeps. */
+    private static final long BYTES_MAX = 8L * KvValue.ALL_ITEMS_BYTES_MAX;
+
     private static final String FORM = "{\"configTable\":{\"namespace\":{\"key\":\"value\"}}}";
+
+    private static final String TOO_MUCH = "a cluster keeps at most " + (KvValue.ALL_ITEMS_BYTES_MAX >> 20)
+            + " MiB of keys and values; remove items from the file";
+
+    /** An item's row has at least this many bytes beside its texts. */
+    private static final int ROW_BYTES = 5;
 
     KvFile {
         items = Collections.unmodifiableSortedMap(new TreeMap<>(items));
@@ -45,7 +53,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     static KvFile read(Path file) throws CliFailure {
         FileText text = TextFile.decode(bytes(file), file.toString());
         try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
-            return new Reading(json).file().requireCertain(text, file);
+            return new Reading(json, file).file().requireCertain(text, file);
         } catch (UnexpectedEndOfInputException end) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
@@ -66,7 +74,8 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             }
             long size = Files.size(file);
             if (size > BYTES_MAX) {
-                throw new CliFailure(file + ": " + size + " bytes; at most " + BYTES_MAX + " are read");
+                throw new CliFailure(
+                        file + ": " + size + " bytes; at most " + BYTES_MAX + " are read, since " + TOO_MUCH);
             }
             byte[] bytes = Files.readAllBytes(file);
             if (bytes.length == 0) {
@@ -107,14 +116,17 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     /** Parses the document in one pass. */
     private static final class Reading {
         private final JsonParser json;
+        private final Path file;
         private final SortedMap<KvKey, KvValue> items = new TreeMap<>();
         private final List<String> nulls = new ArrayList<>();
+        private long bytes; // about what the items take in a cluster. Null values count too, to bound the memory
 
-        Reading(JsonParser json) {
+        Reading(JsonParser json, Path file) {
+            this.file = file;
             this.json = json;
         }
 
-        KvFile file() {
+        KvFile file() throws CliFailure {
             boolean said = false;
             expectObject(json.nextToken(), "the file");
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -137,7 +149,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             return new KvFile(items, nulls);
         }
 
-        private void namespaces() {
+        private void namespaces() throws CliFailure {
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String namespace = json.currentName();
                 JsonToken value = json.nextToken();
@@ -148,10 +160,15 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             }
         }
 
-        private void items(String namespace) {
+        private void items(String namespace) throws CliFailure {
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String key = json.currentName();
                 JsonToken value = json.nextToken();
+                String text = namespace + key + (value.isScalarValue() ? json.getString() : "");
+                bytes += ROW_BYTES + text.getBytes(StandardCharsets.UTF_8).length;
+                if (bytes > KvValue.ALL_ITEMS_BYTES_MAX) {
+                    throw new CliFailure(file + ": its items are too large, since " + TOO_MUCH);
+                }
                 if (value == JsonToken.VALUE_NULL) {
                     nulls.add(namespace + "/" + key);
                 } else if (value.isScalarValue()) {

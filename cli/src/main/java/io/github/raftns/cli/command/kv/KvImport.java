@@ -28,8 +28,11 @@ import java.util.TreeSet;
  * items are not written. Main thread only.
  */
 final class KvImport {
-    /** Each write is one log entry. A node accepts this many at once without rejecting any. */
-    private static final int WRITES_AT_ONCE = 16;
+    /** Each write is one log entry, and those that are in flight together share their Raft rounds. */
+    private static final int WRITES_AT_ONCE_MAX = 256;
+
+    /** The values in flight may have this many characters. Even a node with a small heap accepts that. */
+    private static final int CHARACTERS_AT_ONCE = 16 * KvValue.LENGTH_MAX;
 
     /** Says what is planned for an item or, after the writes, what was done with it. */
     enum Outcome {
@@ -102,9 +105,11 @@ final class KvImport {
         List<Item> writes = new ArrayList<>(items.values());
         writes.removeIf(item -> !item.outcome().isWrite());
         writes.forEach(item -> items.put(item.key(), item.with(Outcome.NOT_TRIED, "")));
+        int longest =
+                writes.stream().mapToInt(item -> item.value().text().length()).reduce(1, Math::max);
         InFlight.ask(
                 writes,
-                WRITES_AT_ONCE,
+                Math.min(WRITES_AT_ONCE_MAX, CHARACTERS_AT_ONCE / longest),
                 item -> Nodes.settled(address, node.putKv(item.key(), item.value())),
                 (item, answer) -> {
                     items.put(item.key(), answer.given() ? item : item.with(Outcome.FAILED, answer.problem()));

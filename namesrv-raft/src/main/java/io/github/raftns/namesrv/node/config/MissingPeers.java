@@ -41,7 +41,9 @@ public record MissingPeers(String problem, String key, List<String> lines) {
     }
 
     private String advice(String firstStep, String separator) {
-        String start = problem + ". To run this node alone, remove " + key + ". To form one cluster, put the same key from \"ns keygen\" beside each node's file, and " + firstStep;
+        String start = problem + ". To run this node alone, remove " + key
+                + ". To form one cluster, put the same key from \"ns keygen\" beside each node's file, and "
+                + firstStep;
         if (lines.isEmpty()) {
             return start + "set raft.clusterId, raft.nodeId, raft.peers and raft.controllerPort in every node's file,"
                     + " as described in docs/operations/clustering.md and failover.md";

@@ -10,9 +10,9 @@ import io.github.raftns.namesrv.server.http.Route;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.UnroutedTopics;
-import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -84,7 +85,6 @@ public final class Console {
      */
     public record Serving(
             Supplier<RouteView> view,
-            Supplier<EventHistory> events,
             LostBrokers lostBrokers,
             Supplier<Map<BrokerIdentity, String>> brokerVersions,
             MemberRequests members,
@@ -220,38 +220,30 @@ public final class Console {
         String broker = name(request, "broker");
         TopicSearch search = topicSearch(request);
         RouteView view = runtime().view().get();
-        TopicSearch.Topics topics = broker.isBlank()
-                ? view::forEachTopic
-                : view.topicsOf(new BrokerName(broker)).names()::forEach;
         String only = name(request, "cluster");
-        return Response.json(json ->
-                search.write(json, view, only.isBlank() ? topics : ofCluster(topics, view, new ClusterName(only))));
-    }
-
-    private static TopicSearch.Topics ofCluster(TopicSearch.Topics topics, RouteView view, ClusterName cluster) {
-        return action -> topics.forEach(topic -> {
-            if (view.brokersOf(topic).stream().anyMatch(name -> view.group(name).isOf(cluster))) {
-                action.accept(topic);
-            }
-        });
+        Predicate<GroupView> isShown = only.isBlank() ? any -> true : group -> group.isOf(new ClusterName(only));
+        List<TopicName> topics = broker.isBlank()
+                ? view.topicsOfGroups(isShown)
+                : view.topicsOf(new BrokerName(broker)).names().stream()
+                        .filter(topic -> view.hasTopic(topic, name -> isShown.test(view.group(name))))
+                        .toList();
+        return Response.json(json -> search.write(json, view, topics));
     }
 
     private Response unrouted(Request request) {
         TopicSearch search = topicSearch(request);
         Serving runtime = runtime();
         RouteView view = runtime.view().get();
-        try (EventHistory history = runtime.events().get()) {
-            UnroutedTopics unrouted =
-                    new UnroutedTopics(view, history, node.wallClock().millis());
-            List<TopicName> closed = unrouted.findClosed();
-            return Response.json(json -> {
-                json.writeNumberProperty("withoutRoute", unrouted.countWithoutRoute());
-                json.writeNumberProperty("withoutMaster", unrouted.countWithoutMaster());
-                json.writeNumberProperty("unnamed", unrouted.countUnnamed());
-                json.writeNumberProperty("closed", closed.size());
-                search.write(json, view, Stream.concat(unrouted.names(), closed.stream())::forEach);
-            });
-        }
+        UnroutedTopics unrouted = runtime.lostBrokers().unroutedTopics(view);
+        List<TopicName> closed = unrouted.findClosed();
+        return Response.json(json -> {
+            json.writeNumberProperty("withoutRoute", unrouted.countWithoutRoute());
+            json.writeNumberProperty("withoutMaster", unrouted.countWithoutMaster());
+            json.writeNumberProperty("unnamed", unrouted.countUnnamed());
+            json.writeNumberProperty("closed", closed.size());
+            search.write(
+                    json, view, Stream.concat(unrouted.names(), closed.stream()).toList());
+        });
     }
 
     private static TopicSearch topicSearch(Request request) {

@@ -2,11 +2,10 @@ package io.github.raftns.namesrv.server.console;
 
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.KvNamespace;
-import java.util.ArrayList;
+import io.github.raftns.rpc.model.KvValue;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 
 /** Runs one search of {@code /api/kv} over the namespaces, keys and values of all items. */
@@ -22,22 +21,26 @@ final class KvSearch {
     }
 
     void write(JsonGenerator json, RouteView view) {
-        List<Item> all = new ArrayList<>();
+        FirstRows<Item> matches = new FirstRows<>(
+                Comparator.comparing(Item::namespace, NaturalOrder::compare)
+                        .thenComparing(Item::key, NaturalOrder::compare),
+                limit);
+        int total = 0;
         for (KvNamespace namespace : view.configuration().namespaces()) {
-            view.configuration()
-                    .items(namespace)
-                    .forEach((key, value) -> all.add(new Item(namespace.value(), key, value.text())));
+            Map<String, KvValue> items = view.configuration().items(namespace);
+            boolean allMatch = matches(namespace.value());
+            items.forEach((key, value) -> {
+                if (allMatch || matches(key) || matches(value.text())) {
+                    matches.add(new Item(namespace.value(), key, value.text()));
+                }
+            });
+            total += items.size();
         }
-        List<Item> matches = all.stream()
-                .filter(this::matches)
-                .sorted(Comparator.comparing(Item::namespace, NaturalOrder::compare)
-                        .thenComparing(Item::key, NaturalOrder::compare))
-                .toList();
         json.writeNumberProperty("index", view.at().index().value());
-        json.writeNumberProperty("total", all.size());
-        json.writeNumberProperty("matches", matches.size());
+        json.writeNumberProperty("total", total);
+        json.writeNumberProperty("matches", matches.count());
         json.writeArrayPropertyStart("rows");
-        for (Item item : matches.subList(0, Math.min(limit, matches.size()))) {
+        for (Item item : matches.rows()) {
             json.writeStartObject();
             json.writeStringProperty("namespace", item.namespace());
             json.writeStringProperty("key", item.key());
@@ -47,8 +50,7 @@ final class KvSearch {
         json.writeEndArray();
     }
 
-    private boolean matches(Item item) {
-        return Stream.of(item.namespace(), item.key(), item.value())
-                .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
+    private boolean matches(String text) {
+        return text.toLowerCase(Locale.ROOT).contains(search);
     }
 }

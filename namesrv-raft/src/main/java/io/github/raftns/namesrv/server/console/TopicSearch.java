@@ -5,10 +5,8 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /**
@@ -18,32 +16,28 @@ import tools.jackson.core.JsonGenerator;
 final class TopicSearch {
     private final String search;
     private final boolean hideSystem;
-    private final int limit;
-    private final NavigableSet<Match> best = new TreeSet<>(Comparator.comparing((Match match) -> !match.isPrefix())
-            .thenComparing(match -> match.topic().value(), NaturalOrder::compare));
-    private int matches;
+    private final FirstRows<Match> best;
     private int hidden;
 
     private record Match(TopicName topic, boolean isPrefix) {}
 
-    interface Topics {
-        void forEach(Consumer<TopicName> action);
-    }
-
     TopicSearch(String search, boolean hideSystem, int limit) {
         this.hideSystem = hideSystem;
         this.search = search.toLowerCase(Locale.ROOT);
-        this.limit = limit;
+        this.best = new FirstRows<>(
+                Comparator.comparing((Match match) -> !match.isPrefix())
+                        .thenComparing(match -> match.topic().value(), NaturalOrder::compare),
+                limit);
     }
 
-    void write(JsonGenerator json, RouteView view, Topics topics) {
+    void write(JsonGenerator json, RouteView view, List<TopicName> topics) {
         SystemTopics system = MissingTopics.systemTopicsOf(view);
         topics.forEach(topic -> consider(topic, system));
         json.writeNumberProperty("index", view.at().index().value());
         json.writeNumberProperty("total", view.topicCount());
-        json.writeNumberProperty("matches", matches);
+        json.writeNumberProperty("matches", best.count());
         json.writeArrayPropertyStart("rows");
-        for (Match match : best) {
+        for (Match match : best.rows()) {
             json.writeStartObject();
             json.writeStringProperty("name", match.topic().value());
             json.writeNumberProperty(
@@ -64,10 +58,6 @@ final class TopicSearch {
             hidden++;
             return;
         }
-        matches++;
         best.add(new Match(topic, at == 0));
-        if (best.size() > limit) {
-            best.pollLast();
-        }
     }
 }

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.TopicListRequest;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -48,12 +49,17 @@ final class ListingHandler {
                 latest -> latest.clusterInfo(context.addresses()));
     }
 
-    void topicList(RequestContext context) {
+    void topicList(RequestContext context, TopicListRequest request) {
         RouteView view = context.view();
-        if (isOn(view, ClusterSetting.ENABLE_ALL_TOPIC_LIST)) {
-            answer(context, view.isTopicListEncoded() || view.topicCount() <= INLINE_MAX, RouteView::topicList);
-        } else {
+        if (!isOn(view, ClusterSetting.ENABLE_ALL_TOPIC_LIST)) {
             context.reply(DISABLED);
+        } else if (request.broker().isPresent()) {
+            answer(
+                    context,
+                    view.topicCount() <= INLINE_MAX,
+                    latest -> latest.topicList(request.broker().get()));
+        } else {
+            answer(context, view.isTopicListEncoded() || view.topicCount() <= INLINE_MAX, RouteView::topicList);
         }
     }
 

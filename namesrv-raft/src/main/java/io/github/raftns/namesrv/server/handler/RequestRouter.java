@@ -203,8 +203,8 @@ public final class RequestRouter implements RequestHandler {
                         context, () -> handlers.unregisterBroker().handle(context, request));
             case ClusterInfoRequest _ ->
                 reads.whenFresh(context, () -> handlers.listings().clusterInfo(context));
-            case TopicListRequest _ ->
-                reads.whenFresh(context, () -> handlers.listings().topicList(context));
+            case TopicListRequest topics ->
+                reads.whenFresh(context, () -> handlers.listings().topicList(context, topics));
             case QueryDataVersionRequest request ->
                 reads.whenEpochApplied(
                         context, () -> handlers.queryDataVersion().handle(context, request));

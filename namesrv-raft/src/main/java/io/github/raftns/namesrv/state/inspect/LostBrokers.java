@@ -18,11 +18,14 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the brokers that left without unregistering and have not come back. The state forgets such a broker, so this reads
@@ -43,6 +46,7 @@ public final class LostBrokers {
     // The whole history takes up to 10,000 lookups, which is too much for every scrape, so only new events are read.
     private LogIndex readAt = LogIndex.NONE;
     private long lastSequence;
+    private final NavigableSet<Long> aboutUnroutedTopics = new TreeSet<>(); // sequences of events
 
     /** Describes a broker that has left. */
     public record Departure(BrokerName name, Event.Replica replica, long timeMillis, boolean unregistered) {
@@ -63,10 +67,7 @@ public final class LostBrokers {
 
     public synchronized List<Departure> of(RouteView view) {
         long sinceMillis = wallMillis.getAsLong() - REPORTED_FOR.toMillis();
-        if (view.at().index().compareTo(readAt) > 0) {
-            newEvents(view).forEach(event -> apply(event, view));
-            readAt = view.at().index();
-        }
+        catchUp(view);
         byName.values().forEach(departures -> departures.removeIf(left -> left.timeMillis() < sinceMillis));
         byName.values().removeIf(List::isEmpty);
         return byName.values().stream()
@@ -77,19 +78,41 @@ public final class LostBrokers {
 
     /** Returns the lost brokers and the topics without a route, of which those of applications are named first. */
     public Losses losses(RouteView view) {
+        UnroutedTopics unrouted = unroutedTopics(view);
+        return Losses.newBuilder()
+                .addAllBrokers(of(view).stream().map(Departure::row).toList())
+                .addAllTopics(unrouted.names()
+                        .filter(topic -> !view.hasRoute(topic))
+                        .sorted(Comparator.comparing(MissingTopics.systemTopicsOf(view)::contains)
+                                .thenComparing(TopicName::value))
+                        .limit(TOPICS_NAMED_MAX)
+                        .map(TopicName::value)
+                        .toList())
+                .setTopicCount(unrouted.countWithoutRoute())
+                .build();
+    }
+
+    public UnroutedTopics unroutedTopics(RouteView view) {
+        List<Long> newestFirst = sequencesAboutUnroutedTopics(view);
         try (EventHistory history = events.get()) {
-            UnroutedTopics unrouted = new UnroutedTopics(view, history, wallMillis.getAsLong());
-            return Losses.newBuilder()
-                    .addAllBrokers(of(view).stream().map(Departure::row).toList())
-                    .addAllTopics(unrouted.names()
-                            .filter(topic -> !view.hasRoute(topic))
-                            .sorted(Comparator.comparing(MissingTopics.systemTopicsOf(view)::contains)
-                                    .thenComparing(TopicName::value))
-                            .limit(TOPICS_NAMED_MAX)
-                            .map(TopicName::value)
-                            .toList())
-                    .setTopicCount(unrouted.countWithoutRoute())
-                    .build();
+            long oldest = history.oldest();
+            Stream<Event> about = newestFirst.stream()
+                    .takeWhile(sequence -> sequence >= oldest)
+                    .map(history::get)
+                    .dropWhile(event -> event.index().compareTo(view.at().index()) > 0);
+            return new UnroutedTopics(view, about, wallMillis.getAsLong());
+        }
+    }
+
+    private synchronized List<Long> sequencesAboutUnroutedTopics(RouteView view) {
+        catchUp(view);
+        return List.copyOf(aboutUnroutedTopics.descendingSet());
+    }
+
+    private void catchUp(RouteView view) {
+        if (view.at().index().compareTo(readAt) > 0) {
+            newEvents(view).forEach(event -> apply(event, view));
+            readAt = view.at().index();
         }
     }
 
@@ -100,6 +123,7 @@ public final class LostBrokers {
     private Deque<Event> newEvents(RouteView view) {
         Deque<Event> oldestFirst = new ArrayDeque<>();
         try (EventHistory history = events.get()) {
+            aboutUnroutedTopics.headSet(history.oldest()).clear();
             if (history.oldest() > lastSequence + 1) {
                 byName.clear(); // a broker may have returned in an event that was dropped unread
             }
@@ -112,6 +136,9 @@ public final class LostBrokers {
 
     private void apply(Event event, RouteView view) {
         lastSequence = event.sequence();
+        if (UnroutedTopics.dependsOn(event.change())) {
+            aboutUnroutedTopics.add(event.sequence());
+        }
         if (event.change().brokers().size() != 1) {
             return;
         }

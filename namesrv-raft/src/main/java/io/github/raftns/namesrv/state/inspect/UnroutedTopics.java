@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.row.Event;
-import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.namesrv.state.view.Configuration;
@@ -9,6 +8,7 @@ import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,10 +44,18 @@ public final class UnroutedTopics {
     private final Set<Integer> ignoredTopics = new HashSet<>();
     private final Set<BrokerName> decidedBrokers = new HashSet<>();
 
-    public UnroutedTopics(RouteView view, EventHistory history, long nowMillis) {
+    /** @param events at least those that it {@linkplain #dependsOn depends on}, up to the view, the newest first */
+    UnroutedTopics(RouteView view, Stream<Event> events, long nowMillis) {
         this.view = view;
         findRegistered();
-        findDeparted(history, nowMillis - LostBrokers.REPORTED_FOR.toMillis());
+        findDeparted(events, nowMillis - LostBrokers.REPORTED_FOR.toMillis());
+    }
+
+    static boolean dependsOn(Event.Change change) {
+        return change.kind() == EventKind.WRITE_RESTORED
+                || change.kind() == EventKind.TOPIC_DELETED
+                || change.kind() == EventKind.TOPICS_DROPPED
+                || change.kind().removesTopics();
     }
 
     public int countWithoutRoute() {
@@ -70,23 +79,28 @@ public final class UnroutedTopics {
 
     /**
      * Returns the topics that have a live master, but none that producers send to, as after a drain. System topics do
-     * not count, because brokers write to most of them themselves. It walks over all topics.
+     * not count, because brokers write to most of them themselves. It examines only the topics that have a
+     * possible cause: a broker's report, an order configuration, or brokers that are all closed.
      */
     public List<TopicName> findClosed() {
         SystemTopics system = MissingTopics.systemTopicsOf(view);
-        List<TopicName> closed = new ArrayList<>();
-        view.forEachTopic(topic -> {
-            List<GroupView> masters = view.brokersOf(topic).stream()
-                    .map(view::group)
-                    .filter(group -> group.routedMaster() != null)
-                    .toList();
-            if (!masters.isEmpty()
-                    && masters.stream().noneMatch(group -> getsSends(group, topic))
-                    && !system.contains(topic)) {
-                closed.add(topic);
-            }
-        });
-        return closed;
+        Stream<TopicName> ordered = Stream.ofNullable(view.configuration().items(KvNamespace.ORDER_TOPIC_CONFIG))
+                .flatMap(items -> items.keySet().stream())
+                .map(TopicName::new);
+        return Stream.of(
+                        view.unusualTopics().map(ReportedTopic::name),
+                        ordered,
+                        view.topicsOnlyOf(group -> group.routedMaster() == null || group.isMasked()))
+                .flatMap(candidates -> candidates)
+                .distinct()
+                .filter(topic -> hasLiveMaster(topic, any -> true)
+                        && !hasLiveMaster(topic, group -> getsSends(group, topic))
+                        && !system.contains(topic))
+                .toList();
+    }
+
+    private boolean hasLiveMaster(TopicName topic, Predicate<GroupView> selected) {
+        return view.hasTopic(topic, name -> view.group(name).routedMaster() != null && selected.test(view.group(name)));
     }
 
     private boolean getsSends(GroupView group, TopicName topic) {
@@ -101,24 +115,22 @@ public final class UnroutedTopics {
     }
 
     private void findRegistered() {
-        Set<BrokerName> failed = view.groups().stream()
-                .filter(group -> group.routedMaster() == null)
-                .map(GroupView::name)
+        Predicate<GroupView> failed = group -> group.routedMaster() == null;
+        Set<String> own = view.groups().stream()
+                .filter(failed)
+                .flatMap(group -> ownTopics(group.name()))
                 .collect(Collectors.toSet());
-        Set<String> own = failed.stream().flatMap(UnroutedTopics::ownTopics).collect(Collectors.toSet());
         view.topicsOnlyOf(failed)
                 .filter(topic -> !own.contains(topic.value()))
                 .forEach(topic -> (view.hasRoute(topic) ? withoutMaster : withoutRoute).add(topic));
     }
 
-    private void findDeparted(EventHistory history, long sinceMillis) {
-        history.newestFirst(view.at().index())
-                .takeWhile(event -> event.origin().timeMillis() >= sinceMillis)
-                .forEach(event -> note(event.change()));
+    private void findDeparted(Stream<Event> events, long sinceMillis) {
+        events.takeWhile(event -> event.origin().timeMillis() >= sinceMillis).forEach(event -> note(event.change()));
         if (departed.isEmpty()) {
             return;
         }
-        view.forEachTopic(topic -> departed.remove(TopicHashes.hash(topic.value())));
+        view.allTopics().forEach(topic -> departed.remove(TopicHashes.hash(topic.value())));
         for (TopicName topic : departedNames) {
             if (departed.remove(TopicHashes.hash(topic.value()))) {
                 withoutRoute.add(topic);

@@ -19,6 +19,9 @@ final class KeyBytes {
     private static final byte ESCAPED = (byte) 0xFF;
     private static final byte END = 1;
 
+    /** What the quick way of decoding makes of malformed bytes. A name may also have it. */
+    private static final char REPLACEMENT = 0xFFFD;
+
     private byte[] bytes = new byte[64];
     private int length;
 
@@ -27,10 +30,12 @@ final class KeyBytes {
     }
 
     KeyBytes closed(String name) {
-        for (byte b : utf8(name)) {
-            add(b);
+        byte[] text = utf8(name);
+        reserve(2 * text.length);
+        for (byte b : text) {
+            bytes[length++] = b;
             if (b == ZERO) {
-                add(ESCAPED);
+                bytes[length++] = ESCAPED;
             }
         }
         return add(ZERO).add(END);
@@ -46,9 +51,10 @@ final class KeyBytes {
 
     /** Appends a number as big endian with the sign bit flipped, so that the bytes sort in numeric order. */
     KeyBytes number(long number) {
+        reserve(Long.BYTES);
         long flipped = number ^ Long.MIN_VALUE;
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
-            add((byte) (flipped >>> shift));
+            bytes[length++] = (byte) (flipped >>> shift);
         }
         return this;
     }
@@ -132,6 +138,10 @@ final class KeyBytes {
         }
 
         private static String text(byte[] bytes, int from, int length) {
+            String text = new String(bytes, from, length, StandardCharsets.UTF_8);
+            if (text.indexOf(REPLACEMENT) < 0) {
+                return text;
+            }
             try {
                 return StandardCharsets.UTF_8
                         .newDecoder()

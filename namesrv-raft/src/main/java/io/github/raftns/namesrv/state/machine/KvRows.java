@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.store.Reads;
 import java.util.Arrays;
 import java.util.List;
@@ -16,13 +17,6 @@ import java.util.List;
  * stateless.
  */
 final class KvRows {
-    /**
-     * The size limit for the keys and values of all namespace and item rows. Every node keeps them in memory, and one
-     * namespace must fit into one reply. This is enough for the order configuration of 20,000 topics on ten brokers.
-     * The limit is part of the log format: nodes of two releases that differ here would diverge.
-     */
-    static final int BYTES_MAX = 4 << 20;
-
     private KvRows() {}
 
     /** Puts an item. The outcome counts 1 if its value changed. */
@@ -54,11 +48,11 @@ final class KvRows {
                 .sum();
         long growth = growth(entry.rows(), namespace) + growth(entry.rows(), item) - freed;
         long after = entry.rows().totals().kvBytes() + growth;
-        if (growth > 0 && after > BYTES_MAX) {
+        if (growth > 0 && after > KvValue.ALL_ITEMS_BYTES_MAX) {
             return Entry.refused(
                     Refusal.TABLE_FULL,
                     "with " + command.item() + " the key-value configuration would take " + after + " bytes, at most "
-                            + BYTES_MAX + " are kept");
+                            + KvValue.ALL_ITEMS_BYTES_MAX + " are kept");
         }
         entry.write(namespace);
         replaced.forEach(former -> entry.write(new RouteChange.KvRemoved(former.item())));
@@ -76,7 +70,7 @@ final class KvRows {
         return before == null ? row.key().length + row.value().length : row.value().length - before.length;
     }
 
-    /** Returns the bytes of a row that count towards {@link #BYTES_MAX}; 0 unless it is a namespace or an item. */
+    /** Returns the bytes of a row that count towards {@link KvValue#ALL_ITEMS_BYTES_MAX}; 0 unless it is a namespace or an item. */
     static long bytes(byte[] key, byte[] value) {
         return key[0] == RowKind.NAMESPACE.letter() || key[0] == RowKind.KV.letter() ? key.length + value.length : 0;
     }

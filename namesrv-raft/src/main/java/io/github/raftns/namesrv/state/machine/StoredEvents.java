@@ -26,8 +26,13 @@ public final class StoredEvents implements EventHistory {
         EventRows.Range range = EventRows.Range.of(state);
         long oldest = Math.max(1, range.oldest());
         return LongStream.iterate(range.newest(), sequence -> sequence >= oldest, sequence -> sequence - 1)
-                .mapToObj(sequence -> EventValues.event(sequence, EventRows.stored(state, sequence)))
+                .mapToObj(this::get)
                 .dropWhile(event -> event.index().compareTo(upTo) > 0);
+    }
+
+    @Override
+    public Event get(long sequence) {
+        return EventValues.event(sequence, EventRows.stored(state, sequence));
     }
 
     @Override

@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.store.Reads;
 
 /**
  * Holds the totals over all rows that the state machine's limits need. They are counted from the rows at the start and
  * updated with each row that changes.
  *
- * @param kvBytes see {@link KvRows#BYTES_MAX}
+ * @param kvBytes see {@link KvValue#ALL_ITEMS_BYTES_MAX}
  * @param sessions the number of open sessions
  */
 record Totals(long kvBytes, int sessions) {

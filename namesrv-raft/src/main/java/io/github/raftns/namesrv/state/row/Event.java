@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Records one change in the replicated history of changes. It holds facts and no sentences, so that a release can word
@@ -111,19 +110,20 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
         /** Describes removed topics. It names the first ones by name, and hashes the others without sorting them. */
         public static Topics removed(TopicSet topics) {
             TreeSet<String> first = new TreeSet<>();
-            IntStream.Builder others = IntStream.builder();
+            int[] others = new int[Math.max(0, topics.size() - TOPICS_NAMED_MAX)];
+            int hashed = 0;
+            String last = null; // of the first ones, once they are complete
             for (PackedBucket packed : topics.packedBuckets()) {
                 for (int index = 0; index < packed.size(); index++) {
-                    String name = packed.nameAt(index);
-                    if (first.size() == TOPICS_NAMED_MAX && name.compareTo(first.last()) > 0) {
-                        others.add(TopicHashes.hash(name));
-                    } else if (first.add(name) && first.size() > TOPICS_NAMED_MAX) {
-                        others.add(TopicHashes.hash(first.pollLast()));
+                    if (last != null && packed.hasNameAfter(index, last)) {
+                        others[hashed++] = TopicHashes.hash(packed, index);
+                    } else if (first.add(packed.nameAt(index)) && first.size() > TOPICS_NAMED_MAX) {
+                        others[hashed++] = TopicHashes.hash(first.pollLast());
+                        last = first.last();
                     }
                 }
             }
-            return new Topics(
-                    topics.size(), first.stream().map(TopicName::new).toList(), TopicHashes.of(others.build()));
+            return new Topics(topics.size(), first.stream().map(TopicName::new).toList(), TopicHashes.ofHashes(others));
         }
 
         /** Returns whether the topic is known to be among them. */

@@ -15,6 +15,9 @@ public interface EventHistory extends AutoCloseable {
      */
     Stream<Event> newestFirst(LogIndex upTo);
 
+    /** Returns an event that is kept. */
+    Event get(long sequence);
+
     @Override
     void close();
 }

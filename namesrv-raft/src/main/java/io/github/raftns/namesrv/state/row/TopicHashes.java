@@ -1,10 +1,12 @@
 package io.github.raftns.namesrv.state.row;
 
 import com.google.protobuf.ByteString;
+import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
@@ -24,11 +26,15 @@ public record TopicHashes(ByteString bytes) {
     }
 
     public static TopicHashes of(List<TopicName> topics) {
-        return of(topics.stream().map(TopicName::value).mapToInt(TopicHashes::hash));
+        return ofHashes(topics.stream()
+                .map(TopicName::value)
+                .mapToInt(TopicHashes::hash)
+                .toArray());
     }
 
-    static TopicHashes of(IntStream hashes) {
-        int[] sorted = hashes.sorted().toArray();
+    /** @param sorted is sorted by this call */
+    static TopicHashes ofHashes(int[] sorted) {
+        Arrays.sort(sorted);
         ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
         for (int at = 0; at < sorted.length; at++) {
             if (at == 0 || sorted[at] != sorted[at - 1]) { // IntStream.distinct would box each number
@@ -44,7 +50,9 @@ public record TopicHashes(ByteString bytes) {
 
     public boolean contains(TopicName topic) {
         int wanted = hash(topic.value());
-        return stream().anyMatch(hash -> hash == wanted);
+        int[] sorted = new int[size()];
+        bytes.asReadOnlyByteBuffer().asIntBuffer().get(sorted);
+        return Arrays.binarySearch(sorted, wanted) >= 0;
     }
 
     public IntStream stream() {
@@ -55,6 +63,12 @@ public record TopicHashes(ByteString bytes) {
     public static int hash(String topic) {
         CRC32 crc = new CRC32();
         crc.update(topic.getBytes(StandardCharsets.UTF_8));
+        return (int) crc.getValue();
+    }
+
+    static int hash(PackedBucket packed, int index) {
+        CRC32 crc = new CRC32();
+        packed.addNameTo(crc, index);
         return (int) crc.getValue();
     }
 }

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
-/** Holds the reply to {@code CLUSTER_INFO} (code 106) for each {@link AddressView}. */
+/** Holds a reply that lists brokers, such as that to {@code CLUSTER_INFO} (code 106), for each {@link AddressView}. */
 record ClusterInfoBodies(LazyBody registered, LazyBody outer) {
     ClusterInfoBodies() {
         this(new LazyBody(), new LazyBody());

@@ -17,14 +17,14 @@ import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Holds the replicated configuration: the key-value items by namespace, the cluster settings and the membership.
@@ -34,14 +34,9 @@ public final class Configuration {
     public static final String MEMBER_GROUP_TOPIC_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
 
     static final Configuration EMPTY = new Configuration(
-            Collections.emptySortedMap(),
-            OuterAddresses.NONE,
-            UnorderedTopics.NONE,
-            ClusterSettings.DEFAULT,
-            Membership.NONE,
-            0);
+            TreePMap.empty(), OuterAddresses.NONE, UnorderedTopics.NONE, ClusterSettings.DEFAULT, Membership.NONE, 0);
 
-    private final SortedMap<KvNamespace, KvItems> namespaces;
+    private final PSortedMap<KvNamespace, KvItems> namespaces;
     private final OuterAddresses outerAddresses;
     private final UnorderedTopics unorderedTopics;
     private final ClusterSettings settings;
@@ -49,13 +44,13 @@ public final class Configuration {
     private final long weightBytes;
 
     private Configuration(
-            SortedMap<KvNamespace, KvItems> namespaces,
+            PSortedMap<KvNamespace, KvItems> namespaces,
             OuterAddresses outerAddresses,
             UnorderedTopics unorderedTopics,
             ClusterSettings settings,
             Membership membership,
             long weightBytes) {
-        this.namespaces = Collections.unmodifiableSortedMap(namespaces);
+        this.namespaces = namespaces;
         this.outerAddresses = outerAddresses;
         this.unorderedTopics = unorderedTopics;
         this.settings = settings;
@@ -73,6 +68,11 @@ public final class Configuration {
     public SortedMap<String, KvValue> items(KvNamespace namespace) {
         KvItems items = namespaces.get(namespace);
         return items == null ? null : items.byKey();
+    }
+
+    PSortedMap<String, KvValue> itemsToChange(KvNamespace namespace) {
+        KvItems items = namespaces.get(namespace);
+        return items == null ? TreePMap.empty() : items.byKey();
     }
 
     /** The body that lists the items, encoded once after a change; null when the namespace never had an item. */
@@ -129,7 +129,8 @@ public final class Configuration {
         return settings.equals(other.settings)
                 && outerAddresses == other.outerAddresses
                 && unorderedTopics == other.unorderedTopics
-                && Objects.equals(items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG));
+                && namespaces.get(KvNamespace.ORDER_TOPIC_CONFIG)
+                        == other.namespaces.get(KvNamespace.ORDER_TOPIC_CONFIG);
     }
 
     /** Returns the {@link RowWeight} of all items and namespaces. */
@@ -140,17 +141,19 @@ public final class Configuration {
     /**
      * Returns a copy with other items, settings and members.
      *
-     * @param changed all items of the namespaces that change; the maps are not copied
+     * @param changed all items of the namespaces that change
      * @param changedMappings the keys of the outer addresses that were put or removed
      */
     Configuration with(
-            Map<KvNamespace, SortedMap<String, KvValue>> changed,
+            Map<KvNamespace, PSortedMap<String, KvValue>> changed,
             Set<String> changedMappings,
             ClusterSettings switches,
             Membership members,
             long weightChange) {
-        SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
-        changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
+        PSortedMap<KvNamespace, KvItems> more = namespaces;
+        for (Map.Entry<KvNamespace, PSortedMap<String, KvValue>> items : changed.entrySet()) {
+            more = more.plus(items.getKey(), new KvItems(items.getValue()));
+        }
         OuterAddresses outer = outerAddresses;
         if (hasVipChannel(switches) != hasVipChannel(settings)) {
             outer = new OuterAddresses(texts(more.get(OuterAddressMapping.NAMESPACE)), hasVipChannel(switches));

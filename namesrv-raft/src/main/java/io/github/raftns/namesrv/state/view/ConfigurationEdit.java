@@ -11,16 +11,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
- * Applies changes to a {@link Configuration} and builds the next one. A namespace is copied once, however many of its
- * items change, because a starting node puts all items in one batch. Used by {@link ViewEdit}, on its thread.
+ * Applies changes to a {@link Configuration} and builds the next one, which shares the unchanged items. Used by
+ * {@link ViewEdit}, on its thread.
  */
 final class ConfigurationEdit {
     private final Configuration before;
-    private final Map<KvNamespace, SortedMap<String, KvValue>> touched = new HashMap<>();
+    private final Map<KvNamespace, PSortedMap<String, KvValue>> touched = new HashMap<>();
     private final Set<String> changedMappings = new HashSet<>();
     private ClusterSettings settings;
     private Membership membership;
@@ -33,23 +33,25 @@ final class ConfigurationEdit {
     }
 
     void put(KvKey item, KvValue value) {
-        KvValue replaced = touch(item).put(item.key(), value);
+        KvValue replaced = items(item.namespace()).get(item.key());
+        replace(item, items(item.namespace()).plus(item.key(), value));
         weightChange += RowWeight.of(item, value) - (replaced == null ? 0 : RowWeight.of(item, replaced));
     }
 
     /** Changes nothing when there is no such item. */
     void remove(KvKey item) {
-        SortedMap<String, KvValue> items = touched.getOrDefault(item.namespace(), before.items(item.namespace()));
-        if (items != null && items.containsKey(item.key())) {
-            KvValue removed = touch(item).remove(item.key());
+        KvValue removed = items(item.namespace()).get(item.key());
+        if (removed != null) {
+            replace(item, items(item.namespace()).minus(item.key()));
             weightChange -= RowWeight.of(item, removed);
         }
     }
 
     /** Creates the namespace if it does not exist yet. */
     void put(KvNamespace namespace) {
-        if (before.items(namespace) == null) {
-            touch(namespace);
+        if (before.items(namespace) == null && !touched.containsKey(namespace)) {
+            touched.put(namespace, TreePMap.empty());
+            weightChange += RowWeight.of(namespace);
         }
     }
 
@@ -67,21 +69,15 @@ final class ConfigurationEdit {
         return unchanged ? before : before.with(touched, changedMappings, settings, membership, weightChange);
     }
 
-    private SortedMap<String, KvValue> touch(KvKey item) {
-        if (item.namespace().equals(OuterAddressMapping.NAMESPACE)) {
-            changedMappings.add(item.key());
+    private void replace(KvKey changed, PSortedMap<String, KvValue> items) {
+        if (changed.namespace().equals(OuterAddressMapping.NAMESPACE)) {
+            changedMappings.add(changed.key());
         }
-        return touch(item.namespace());
+        put(changed.namespace());
+        touched.put(changed.namespace(), items);
     }
 
-    private SortedMap<String, KvValue> touch(KvNamespace namespace) {
-        SortedMap<String, KvValue> items = touched.get(namespace);
-        if (items == null) {
-            SortedMap<String, KvValue> known = before.items(namespace);
-            weightChange += known == null ? RowWeight.of(namespace) : 0;
-            items = known == null ? new TreeMap<>() : new TreeMap<>(known);
-            touched.put(namespace, items);
-        }
-        return items;
+    private PSortedMap<String, KvValue> items(KvNamespace namespace) {
+        return touched.getOrDefault(namespace, before.itemsToChange(namespace));
     }
 }

@@ -12,6 +12,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -45,7 +46,7 @@ final class Listings {
 
     /** Answers {@code ALL_TOPICS} (code 206): every topic. */
     static EncodedBody topics(RouteView view) {
-        return names(view.routedTopics(any -> true));
+        return TopicListBody.encode(view.routedTopics());
     }
 
     /**
@@ -53,7 +54,8 @@ final class Listings {
      * of this cluster; a name that two clusters share shows in both.
      */
     static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {
-        return names(view.routedTopics(group -> group.clusters().contains(cluster)));
+        return names(view.topicsOfGroups(
+                group -> group.listed() != null && group.listed().clusters().contains(cluster)));
     }
 
     /**
@@ -61,8 +63,15 @@ final class Listings {
      * flags; here it is the first by name.
      */
     static EncodedBody unitTopics(RouteView view, UnitTopicsRequest.Kind kind) {
-        return names(view.routedTopics(any -> true)
-                .filter(topic -> kind.matches(topic.config().systemFlags())));
+        return names(view.unusualTopics()
+                .filter(topic -> kind.matches(topic.config().systemFlags()))
+                .map(ReportedTopic::name)
+                .distinct()
+                .filter(topic -> view.topicIndex().bucketOf(topic).reports(topic).stream()
+                        .filter(report -> view.lists(report.broker()))
+                        .limit(1)
+                        .anyMatch(first -> kind.matches(first.topic().config().systemFlags())))
+                .toList());
     }
 
     /**
@@ -87,7 +96,7 @@ final class Listings {
         return SystemTopicsBody.encode(names, asked);
     }
 
-    private static EncodedBody names(Stream<ReportedTopic> topics) {
-        return TopicListBody.encode(topics.map(ReportedTopic::name).sorted().toList());
+    private static EncodedBody names(List<TopicName> topics) {
+        return TopicListBody.encode(topics.stream().sorted().toList());
     }
 }

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.row.SessionRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.TopicListBody;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
@@ -69,6 +70,7 @@ public final class RouteView {
     private final RouteBasis routeBasis;
     private final ClusterInfoBodies clusterInfo;
     private final LazyBody topicList;
+    private final ClusterInfoBodies systemTopics = new ClusterInfoBodies();
     private final Configuration configuration;
 
     RouteView(
@@ -184,11 +186,16 @@ public final class RouteView {
     }
 
     /**
-     * The body of a reply to {@code ALL_TOPICS} (code 206): every topic that has a route, sorted. Walks over all topics
-     * at the first call after a change.
+     * The body of a reply to {@code ALL_TOPICS} (code 206): every topic that has a route, sorted. The first call after
+     * a change encodes it.
      */
     public EncodedBody topicList() {
         return topicList.get(() -> Listings.topics(this));
+    }
+
+    /** The same for the topics of one broker name. It is encoded each time. */
+    public EncodedBody topicList(BrokerName broker) {
+        return TopicListBody.encode(lists(broker) ? topicsOf(broker).names() : List.of());
     }
 
     /**
@@ -200,8 +207,7 @@ public final class RouteView {
     }
 
     /**
-     * The body of a reply to {@code UNIT_TOPICS} (code 311) or its two variants, sorted. Walks over all topics each
-     * time.
+     * The body of a reply to {@code UNIT_TOPICS} (code 311) or its two variants, sorted.
      */
     public EncodedBody unitTopics(UnitTopicsRequest.Kind kind) {
         return Listings.unitTopics(this, kind);
@@ -209,10 +215,10 @@ public final class RouteView {
 
     /**
      * The body of a reply to {@code SYSTEM_TOPICS} (code 304): names of clusters and brokers. Walks over all groups
-     * each time.
+     * at a view's first call.
      */
     public EncodedBody systemTopics(AddressView addresses) {
-        return Listings.systemTopics(this, configuration.addresses(addresses));
+        return systemTopics.of(addresses).get(() -> Listings.systemTopics(this, configuration.addresses(addresses)));
     }
 
     /** Whether the body of {@link #clusterInfo} is cached already. */
@@ -273,7 +279,12 @@ public final class RouteView {
     }
 
     public boolean hasRoute(TopicName topic) {
-        return topics.bucketOf(topic).has(topic, this::lists);
+        return hasTopic(topic, this::lists);
+    }
+
+    /** Returns whether one of the selected broker names has the topic. It asks only about names that have it. */
+    public boolean hasTopic(TopicName topic, Predicate<BrokerName> selected) {
+        return topics.bucketOf(topic).has(topic, selected);
     }
 
     /** Whether the whole route of a topic lists this broker name, provided that the name has the topic. */
@@ -281,30 +292,46 @@ public final class RouteView {
         return listed(name) != null;
     }
 
-    /** All topics that have a route, in no particular order. Walks over all topics. */
+    /** Returns all topics that have a route, sorted. */
     public List<TopicName> routedTopics() {
-        return routedTopics(any -> true).map(ReportedTopic::name).toList();
+        Set<TopicName> unrouted = topicsOnlyOf(group -> group.listed() == null).collect(Collectors.toSet());
+        return unrouted.isEmpty()
+                ? allTopics()
+                : allTopics().stream()
+                        .filter(topic -> !unrouted.contains(topic))
+                        .toList();
     }
 
-    /** Returns the routed topics of the selected groups. */
-    Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
-        Set<BrokerName> names = groups.values().stream()
-                .filter(group -> group.listed() != null && selected.test(group.listed()))
-                .map(GroupView::name)
-                .collect(Collectors.toSet());
-        return topics.topics(names::contains);
+    /** Returns every topic that a broker name has, with or without a route, sorted. */
+    public List<TopicName> allTopics() {
+        return topics.sortedNames();
     }
 
-    /** Every topic that a broker name has, with or without a route, in no particular order. */
-    public void forEachTopic(Consumer<TopicName> action) {
-        topics.topics(any -> true).map(ReportedTopic::name).forEach(action);
+    /** Returns each topic of the selected broker names once, in no particular order. */
+    public List<TopicName> topicsOfGroups(Predicate<GroupView> selected) {
+        Set<BrokerName> names =
+                groups.values().stream().filter(selected).map(GroupView::name).collect(Collectors.toSet());
+        if (names.size() == groups.size()) {
+            return allTopics();
+        }
+        List<TopicName> found = new ArrayList<>();
+        if (!names.isEmpty()) {
+            topics.forEachName(names::contains, found::add);
+        }
+        return found;
     }
 
-    /** Returns the topics that these broker names have and no other has. Walks only over their topics. */
-    public Stream<TopicName> topicsOnlyOf(Set<BrokerName> names) {
-        return topics.topics(names::contains)
-                .map(ReportedTopic::name)
-                .filter(topic -> !topics.bucketOf(topic).has(topic, name -> !names.contains(name)));
+    /** Returns the topics that the selected broker names have and no other has. Walks only over their topics. */
+    public Stream<TopicName> topicsOnlyOf(Predicate<GroupView> selected) {
+        return topicsOfGroups(selected).stream().filter(topic -> !hasTopic(topic, name -> !selected.test(group(name))));
+    }
+
+    /**
+     * Returns at least all reports of topics that are not writable, have no write queues, or have a system flag. A
+     * topic may occur several times.
+     */
+    public Stream<ReportedTopic> unusualTopics() {
+        return topics.unusualTopics();
     }
 
     /** Null when nothing is known of the name. */

@@ -4,36 +4,48 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePSet;
 
 /**
  * Holds the topics of one bucket for all broker names: each distinct packed bucket once, with the names that have it.
  * Brokers of one cluster have mostly the same topics, so a bucket has few packed buckets however many names there are.
  *
- * <p>It is immutable, but for its filter and a cache of the routes that were asked for. A change makes a new bucket
- * with an empty cache, and leaves the routes of the other buckets cached. Any thread may read it.
+ * <p>It is immutable, but for its filter and the caches of what was asked for. A change makes a new bucket
+ * with empty caches, and leaves the routes of the other buckets cached. Any thread may read it.
  */
 final class TopicBucket {
-    /** @param brokers sorted, and not empty */
-    private record SharedBucket(PackedBucket packed, long slot, List<BrokerName> brokers) {
-        SharedBucket(PackedBucket packed, List<BrokerName> brokers) {
+    /** @param brokers not empty */
+    private record SharedBucket(PackedBucket packed, long slot, PSortedSet<BrokerName> brokers) {
+        SharedBucket(PackedBucket packed, PSortedSet<BrokerName> brokers) {
             this(packed, PackedBucketFilter.slotOf(packed), brokers);
         }
+
+        boolean isOf(Predicate<BrokerName> selected) {
+            for (BrokerName broker : brokers) {
+                if (selected.test(broker)) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
+
+    private static final SoftReference<List<ReportedTopic>> UNKNOWN = new SoftReference<>(null);
 
     private final List<SharedBucket> packedBuckets;
     private final PackedBucketFilter filter;
     private final int topicCount;
     private final RouteCache routes;
+    private volatile SoftReference<List<ReportedTopic>> unusualTopics = UNKNOWN;
 
     /** Creates a bucket without topics. Its successors get caches of the same size. */
     TopicBucket(RouteCache routes) {
@@ -53,6 +65,11 @@ final class TopicBucket {
         return topicCount;
     }
 
+    /** Returns an object that another bucket has only if it has the same topics. It retains no cached route. */
+    Object contents() {
+        return packedBuckets;
+    }
+
     /** Returns the instance that this bucket holds of an equal packed bucket, or else the given one. */
     PackedBucket shared(PackedBucket packed) {
         int at = indexOf(packed);
@@ -67,13 +84,12 @@ final class TopicBucket {
         List<SharedBucket> more = new ArrayList<>(packedBuckets);
         int at = indexOf(packed);
         if (at < 0) {
-            more.add(new SharedBucket(packed, List.of(broker)));
+            more.add(new SharedBucket(packed, TreePSet.singleton(broker)));
             int count = topicCount + countMissing(packed);
             return successor(more, filter.tryAdd(packed) ? filter : filterOf(more), count);
         }
-        List<BrokerName> brokers = new ArrayList<>(packedBuckets.get(at).brokers());
-        brokers.add(-Collections.binarySearch(brokers, broker) - 1, broker);
-        more.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
+        SharedBucket shared = packedBuckets.get(at);
+        more.set(at, new SharedBucket(shared.packed(), shared.brokers().plus(broker)));
         return successor(more, filter, topicCount);
     }
 
@@ -84,8 +100,7 @@ final class TopicBucket {
         }
         List<SharedBucket> fewer = new ArrayList<>(packedBuckets);
         int at = indexOf(packed);
-        List<BrokerName> brokers = new ArrayList<>(packedBuckets.get(at).brokers());
-        brokers.remove(Collections.binarySearch(brokers, broker));
+        PSortedSet<BrokerName> brokers = packedBuckets.get(at).brokers().minus(broker);
         if (!brokers.isEmpty()) {
             fewer.set(at, new SharedBucket(packedBuckets.get(at).packed(), brokers));
             return successor(fewer, filter, topicCount);
@@ -124,25 +139,68 @@ final class TopicBucket {
 
     /** Returns whether one of the selected broker names has the topic. */
     boolean has(TopicName topic, Predicate<BrokerName> selected) {
-        return candidates(PackedBucket.hash(topic)).stream()
-                .anyMatch(shared -> shared.packed().get(topic) != null
-                        && shared.brokers().stream().anyMatch(selected));
+        for (SharedBucket shared : candidates(PackedBucket.hash(topic))) {
+            if (shared.packed().get(topic) != null && shared.isOf(selected)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Returns each topic of the selected broker names once, as the first of those names reports it. */
-    Collection<ReportedTopic> topics(Predicate<BrokerName> selected) {
-        SortedMap<BrokerName, PackedBucket> byFirstName = new TreeMap<>();
+    /**
+     * Passes each topic of the selected broker names to the action once. Most records repeat one of another packed
+     * bucket, and are recognised without decoding their names.
+     */
+    void forEachName(Predicate<BrokerName> selected, Consumer<TopicName> action) {
+        List<PackedBucket> walked = new ArrayList<>();
+        int records = 0;
         for (SharedBucket shared : packedBuckets) {
-            shared.brokers().stream()
-                    .filter(selected)
-                    .findFirst()
-                    .ifPresent(broker -> byFirstName.put(broker, shared.packed()));
+            if (shared.isOf(selected)) {
+                walked.add(shared.packed());
+                records += shared.packed().size();
+            }
         }
-        Map<TopicName, ReportedTopic> topics = new HashMap<>();
-        byFirstName.values().stream()
-                .flatMap(PackedBucket::stream)
-                .forEach(topic -> topics.putIfAbsent(topic.name(), topic));
-        return topics.values();
+        int expected = Math.min(topicCount, records);
+        int slots = Integer.highestOneBit(expected + 1) << 2;
+        PackedBucket[] lastPacked = new PackedBucket[slots];
+        int[] lastIndex = new int[slots];
+        Set<String> names = HashSet.newHashSet(expected);
+        for (PackedBucket packed : walked) {
+            for (int index = 0; index < packed.size(); index++) {
+                int slot = packed.hashAt(index) & (slots - 1);
+                if (lastPacked[slot] == null || !packed.isSame(index, lastPacked[slot], lastIndex[slot])) {
+                    lastPacked[slot] = packed;
+                    lastIndex[slot] = index;
+                    String name = packed.nameAt(index);
+                    if (names.add(name)) {
+                        action.accept(new TopicName(name));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns what broker names report that is not {@linkplain PackedBucket#isOrdinary ordinary}. */
+    List<ReportedTopic> unusualTopics() {
+        List<ReportedTopic> unusual = unusualTopics.get();
+        if (unusual == null) {
+            unusual = findUnusualTopics();
+            unusualTopics = new SoftReference<>(unusual);
+        }
+        return unusual;
+    }
+
+    private List<ReportedTopic> findUnusualTopics() {
+        List<ReportedTopic> unusual = new ArrayList<>();
+        for (SharedBucket shared : packedBuckets) {
+            PackedBucket packed = shared.packed();
+            for (int index = 0; index < packed.size(); index++) {
+                if (!packed.isOrdinary(index)) {
+                    unusual.add(packed.topicAt(index));
+                }
+            }
+        }
+        return unusual;
     }
 
     /**

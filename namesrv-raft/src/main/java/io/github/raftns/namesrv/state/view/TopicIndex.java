@@ -5,6 +5,8 @@ import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,8 +17,10 @@ import java.util.stream.Stream;
 final class TopicIndex {
     private final TopicBucket[] buckets;
     private final int size;
+    private final SortedTopics sorted;
 
-    private TopicIndex(TopicBucket[] buckets, int size) {
+    private TopicIndex(TopicBucket[] buckets, int size, SortedTopics sorted) {
+        this.sorted = sorted;
         this.buckets = buckets;
         this.size = size;
     }
@@ -27,7 +31,8 @@ final class TopicIndex {
                 Stream.generate(() -> new TopicBucket(new RouteCache(cachedBytesMax / PackedBucket.BUCKETS)))
                         .limit(PackedBucket.BUCKETS)
                         .toArray(TopicBucket[]::new),
-                0);
+                0,
+                new SortedTopics());
     }
 
     /** Returns the number of distinct topics. */
@@ -39,9 +44,19 @@ final class TopicIndex {
         return buckets[PackedBucket.bucketOf(topic)];
     }
 
-    /** Returns each topic of the selected broker names once, as the first of those names reports it, in no order. */
-    Stream<ReportedTopic> topics(Predicate<BrokerName> selected) {
-        return Arrays.stream(buckets).flatMap(bucket -> bucket.topics(selected).stream());
+    /** Passes each topic of the selected broker names to the action once, in no order. */
+    void forEachName(Predicate<BrokerName> selected, Consumer<TopicName> action) {
+        for (TopicBucket bucket : buckets) {
+            bucket.forEachName(selected, action);
+        }
+    }
+
+    List<TopicName> sortedNames() {
+        return sorted.of(buckets);
+    }
+
+    Stream<ReportedTopic> unusualTopics() {
+        return Arrays.stream(buckets).flatMap(bucket -> bucket.unusualTopics().stream());
     }
 
     /** Begins a successor; this index stays as it is. */
@@ -52,10 +67,12 @@ final class TopicIndex {
     /** Collects changes and builds the successor. It belongs to the thread that made it. */
     static final class Edit {
         private final TopicBucket[] buckets;
+        private final SortedTopics sorted;
         private int size;
 
         private Edit(TopicIndex origin) {
             this.size = origin.size;
+            this.sorted = origin.sorted;
             this.buckets = origin.buckets.clone();
         }
 
@@ -74,7 +91,7 @@ final class TopicIndex {
         }
 
         TopicIndex freeze() {
-            return new TopicIndex(buckets, size);
+            return new TopicIndex(buckets, size, sorted);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class TouchedTopics {
         touched.groups.removeIf(name -> before.group(name) == null);
         if (!touched.groups.isEmpty()) {
             // A topic that joined or left a group within these changes was touched by its own change.
-            after.topicIndex().topics(touched.groups::contains).forEach(touched::touch);
+            after.topicIndex().forEachName(touched.groups::contains, touched.topics::add);
         }
         return touched.topics;
     }

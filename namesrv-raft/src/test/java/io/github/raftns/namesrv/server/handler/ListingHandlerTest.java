@@ -18,17 +18,30 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.SystemTopicsRequest;
 import io.github.raftns.rpc.message.TopicListRequest;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ListingHandlerTest {
     private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 1, 1, 1, 1));
+
+    @Test
+    void aListThatNamesABrokerHasOnlyItsTopics() {
+        node.register(broker("a").with("shared", "of-a"));
+        node.register(broker("b").with("shared", "of-b"));
+
+        Response answer =
+                node.ask(new TopicListRequest(Optional.of(new BrokerName("a")))).answer();
+
+        assertThat(answer.body().toString()).contains("shared", "of-a").doesNotContain("of-b");
+    }
 
     @Test
     void aSmallListIsAnsweredOnTheEventLoop() {

@@ -1,10 +1,11 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Objects;
-import java.util.List;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.github.raftns.testkit.Group;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,5 +24,5 @@ class FailoverSimulationE2E {
                 .toList();
 
         assertThat(failures).isEmpty();
-}
+    }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import java.util.function.Predicate;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerName;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Holds the modelled brokers of one name and the messages that they have acknowledged, and checks the invariants. */
@@ -165,13 +165,14 @@ public final class ModelGroup {
         List<ModelBroker> members = brokers.stream()
                 .filter(broker -> row().roles().inSync().contains(broker.id))
                 .toList();
-        Predicate<ModelBroker> isHeard = broker -> broker.state == ModelBroker.State.RUNNING && broker.cutFrom.isEmpty();
+        Predicate<ModelBroker> isHeard =
+                broker -> broker.state == ModelBroker.State.RUNNING && broker.cutFrom.isEmpty();
         // An election rightly waits for an absent member that has confirmed messages beyond the candidate's log.
         boolean canHaveOne = members.stream()
                 .filter(isHeard)
                 .anyMatch(candidate -> members.stream()
                         .allMatch(other -> isHeard.test(other) || other.confirmedMessages() <= candidate.log.size()));
-boolean hasOne = brokers.stream()
+        boolean hasOne = brokers.stream()
                 .anyMatch(broker -> broker.state == ModelBroker.State.RUNNING
                         && broker.isElectedMaster()
                         && (routedMaster().equals(Optional.of(broker.address)) || isAwaited(broker)));

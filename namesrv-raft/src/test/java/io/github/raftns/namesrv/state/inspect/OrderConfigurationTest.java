@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,10 +66,8 @@ class OrderConfigurationTest {
         configure(true, text);
         cluster.drain("a", drained);
 
-        try (EventHistory history = cluster.node.log.events()) {
-            assertThat(new UnroutedTopics(cluster.node.log.views().view(), history, 0).findClosed())
-                    .containsExactly(new TopicName(closed));
-        }
+        assertThat(new UnroutedTopics(cluster.node.log.views().view(), Stream.empty(), 0).findClosed())
+                .containsExactly(new TopicName(closed));
     }
 
     private void configure(boolean enabled, String text) {

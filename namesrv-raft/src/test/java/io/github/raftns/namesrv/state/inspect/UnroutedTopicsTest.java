@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.state.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.row.Event;
-import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.TopicName;
@@ -20,6 +19,7 @@ class UnroutedTopicsTest {
 
     private final InspectedNode cluster = new InspectedNode(500_000);
     private long nowMillis = InspectedNode.LEADER.timeMillis();
+    private final LostBrokers lostBrokers = new LostBrokers(() -> cluster.node.log.events(), () -> nowMillis);
 
     @BeforeEach
     void registerTwoMasters() {
@@ -185,8 +185,6 @@ class UnroutedTopicsTest {
     }
 
     private UnroutedTopics unrouted() {
-        try (EventHistory history = cluster.node.log.events()) {
-            return new UnroutedTopics(cluster.node.log.views().view(), history, nowMillis);
-        }
+        return lostBrokers.unroutedTopics(cluster.node.log.views().view());
     }
 }

@@ -271,7 +271,7 @@ final class LogRecorder {
     private void recordLimits() {
         startLog();
         KvValue longest = new KvValue("v".repeat(KvValue.LENGTH_MAX));
-        for (int item = 0; item <= KvRows.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
+        for (int item = 0; item <= KvValue.ALL_ITEMS_BYTES_MAX / KvValue.LENGTH_MAX; item++) {
             append(new PutKv(new KvKey(new KvNamespace("n"), "k" + item), longest));
         }
         for (int session = 0; session <= SessionRecord.SESSIONS_MAX; session++) {

@@ -728,7 +728,7 @@ class StateMachineTest {
         while (put("n", "k" + items, value) instanceof Outcome.Applied) {
             items++;
         }
-        assertThat(items).isEqualTo(KvRows.BYTES_MAX / (KvValue.LENGTH_MAX + 10));
+        assertThat(items).isEqualTo(KvValue.ALL_ITEMS_BYTES_MAX / (KvValue.LENGTH_MAX + 10));
         SortedMap<String, String> rows = node.rows();
 
         // The text must stay exactly the same, because sessions store it in the state.
@@ -751,7 +751,7 @@ class StateMachineTest {
     void theBoundOfTheConfigurationHoldsAfterARestartAndAnAbandonedBatch() {
         MemoryStore store = new MemoryStore();
         String value = "v".repeat(KvValue.LENGTH_MAX);
-        long fits = KvRows.BYTES_MAX / (KvValue.LENGTH_MAX + 10);
+        long fits = KvValue.ALL_ITEMS_BYTES_MAX / (KvValue.LENGTH_MAX + 10);
         StateMachine machine = new StateMachine(store);
         for (long i = 1; i < fits; i++) {
             Batch batch = machine.begin();
