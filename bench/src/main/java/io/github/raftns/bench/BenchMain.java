@@ -4,7 +4,7 @@ import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
-import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Benchmark;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.lab.process.TestJvm;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class BenchMain {
     private static int run(Options options, PrintStream out, PrintStream progress)
             throws IOException, InterruptedException {
         Catalog catalog = new Catalog(options.pace());
-        List<Scenario> scenarios;
+        List<Benchmark> scenarios;
         try {
             scenarios = options.isChart()
                     ? Catalog.CHART
@@ -54,7 +54,17 @@ public final class BenchMain {
         Installation installation = Installation.read(options.installation());
         SortedMap<String, String> settings = settings(options, installation);
         Launcher launcher = new Launcher(installation, options.stock(), options.nodes());
-        Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
+        Setup setup = new Setup(launcher, options.pace(), options.withStock(), progress);
+        if (options.former().isPresent()) {
+            Launcher former = new Launcher(Installation.read(options.former().get()), options.stock(), options.nodes());
+            ReleaseCheck check = new ReleaseCheck(catalog, new Setup(former, options.pace(), false, progress), setup);
+            for (Benchmark benchmark : scenarios) {
+                check.run(benchmark);
+            }
+            out.print(check.text());
+            return check.hasPassed() ? 0 : FAILED;
+        }
+        Run run = Run.of(scenarios, setup);
         settings.put("took", Run.minutes(run.took()));
 
         JsonResult result = run.with(settings);
@@ -63,7 +73,7 @@ public final class BenchMain {
         result.write(TestJvm.buildDirectory().resolve("last-run.json"));
         Map<Options, List<String>> parts = scenarios.stream()
                 .collect(Collectors.groupingBy(
-                        options::partOf, Collectors.mapping(Scenario::name, Collectors.toList())));
+                        options::partOf, Collectors.mapping(Benchmark::name, Collectors.toList())));
         for (Map.Entry<Options, List<String>> part : parts.entrySet()) {
             Optional<String> file = part.getKey().resultFile();
             if (file.isPresent()) {
@@ -94,7 +104,7 @@ public final class BenchMain {
     }
 
     /** @throws IllegalArgumentException if the pattern is no regular expression, or is found in no name or title */
-    static List<Scenario> matching(List<Scenario> scenarios, String pattern) {
+    static List<Benchmark> matching(List<Benchmark> scenarios, String pattern) {
         Predicate<String> wanted;
         try {
             wanted = Pattern.compile(pattern).asPredicate();
@@ -104,12 +114,12 @@ public final class BenchMain {
                             + "); give a part of a benchmark's name",
                     malformed);
         }
-        List<Scenario> chosen = scenarios.stream()
+        List<Benchmark> chosen = scenarios.stream()
                 .filter(scenario -> wanted.test(scenario.name()) || wanted.test(scenario.title()))
                 .toList();
         if (chosen.isEmpty()) {
             throw new IllegalArgumentException("no benchmark matches '" + pattern + "'; there are\n  "
-                    + scenarios.stream().map(Scenario::name).collect(Collectors.joining("\n  ")));
+                    + scenarios.stream().map(Benchmark::name).collect(Collectors.joining("\n  ")));
         }
         return chosen;
     }

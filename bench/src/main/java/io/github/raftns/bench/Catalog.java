@@ -2,8 +2,9 @@ package io.github.raftns.bench;
 
 import static io.github.raftns.bench.report.Bound.NONE;
 import static io.github.raftns.bench.report.Bound.atMost;
-import static io.github.raftns.bench.report.Bound.timesStock;
 
+import io.github.raftns.bench.interfaces.Estate;
+import io.github.raftns.bench.interfaces.Interfaces;
 import io.github.raftns.bench.outage.Event;
 import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
@@ -19,6 +20,7 @@ import io.github.raftns.bench.report.OutageChart;
 import io.github.raftns.bench.report.OutageRow;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
+import io.github.raftns.bench.scenario.Benchmark;
 import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.bench.scenario.Failover;
 import io.github.raftns.bench.scenario.Figure;
@@ -47,8 +49,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the benchmarks, and the rows and bounds of the table that each one fills. A bound detects a regression, so it
- * lies about a tenth above the worst figure that was measured, on a slow or on a fast processor.
+ * Lists the benchmarks, and the rows of the table that each one fills. Only counts of faults have a bound.
+ * {@link ReleaseCheck} judges the other figures of each benchmark.
  */
 final class Catalog {
     static final TableOutage PICTURED_RESTART = new TableOutage(TableEvent.ALL_RESTART);
@@ -56,20 +58,19 @@ final class Catalog {
     static final Outage PICTURED_HANG = new Outage(Event.BROKER_HANGS, false);
 
     /** Lists the outages of the README's chart, and the one in which the race of the old client lasts longest. */
-    static final List<Scenario> CHART =
+    static final List<Benchmark> CHART =
             List.of(PICTURED_RESTART, PICTURED_SPLIT, PICTURED_HANG, new Outage(Event.HOST_HANGS, false));
 
     private static final Bound ZERO = atMost(0);
-    private static final Bound STOCK = timesStock(1);
 
-    /** Makes a row from the results by the name of the benchmark, or none if a benchmark that it needs has not run. */
+    /** Makes rows from the results by their names, or none if a benchmark that it needs has not run. */
     private interface Line {
-        Optional<Row> from(Map<String, Rounds> results);
+        Stream<Row> from(Map<String, Rounds> results);
     }
 
-    private final List<Scenario> scenarios = new ArrayList<>();
+    private final List<Benchmark> scenarios = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
-    private final Map<String, List<Scenario>> selections = new HashMap<>();
+    private final Map<String, List<Benchmark>> selections = new HashMap<>();
     private final List<Outage> outages = new ArrayList<>();
     private final List<ProxyOutage> proxyOutages =
             Stream.of(ProxyEvent.values()).map(ProxyOutage::new).toList();
@@ -83,31 +84,32 @@ final class Catalog {
         addRequests();
         addRestarts();
         addIdle();
-        addFailovers("steady", atMost(0.3));
-        addFailovers("fast", atMost(0.35));
+        addFailovers("steady");
+        addFailovers("fast");
 
-        addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 1);
-        addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
-        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(0.96), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 3);
+        addMasterLoss(MasterLoss.KILLED);
+        addMasterLoss(MasterLoss.HANGS);
+        addMasterLoss(MasterLoss.HANGS_WITH_LEADER);
         FullRestart everything = add(new FullRestart(), "failover");
-        row(everything, Figure.SEND_AFTER_BOTH, NONE);
-        row(everything, Figure.SEND_AFTER_MASTER, NONE);
+        row(everything, Figure.SEND_AFTER_BOTH);
+        row(everything, Figure.SEND_AFTER_MASTER);
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
+        addInterfaces();
         addOutages();
         for (Duration interval : List.of(Side.DEFAULT_POLL, Side.BEST_POLL)) {
-            row(add(new Polls(new Topics(4, 1_000 / shrink, true), interval), "polls"), Figure.POLL_CPU, NONE);
+            row(add(new Polls(new Topics(4, 1_000 / shrink, true), interval), "polls"), Figure.POLL_CPU);
         }
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
             row(calm, Figure.ELECTIONS, ZERO);
-            row(calm, Figure.REFUSALS, NONE);
-            row(calm, Figure.LOOKUP_RATE, NONE);
+            row(calm, Figure.REFUSALS);
+            row(calm, Figure.LOOKUP_RATE);
         }
     }
 
     /** Returns the benchmarks that a subcommand of {@code bin/bench} runs. */
-    List<Scenario> selection(String subcommand) {
+    List<Benchmark> selection(String subcommand) {
         return List.copyOf(selections.get(subcommand));
     }
 
@@ -122,7 +124,7 @@ final class Catalog {
 
     /** @param results by the name of the benchmark */
     List<Row> rows(Map<String, Rounds> results) {
-        return lines.stream().flatMap(line -> line.from(results).stream()).toList();
+        return lines.stream().flatMap(line -> line.from(results)).toList();
     }
 
     /** Returns a line for each benchmark that has measured the CPU time of threads. */
@@ -172,39 +174,39 @@ final class Catalog {
 
     private void addFloods() {
         Flood medium = add(flood(100, 3_000, true, Flood.Then.NOTHING), "scale");
-        floodRows(medium, timesStock(2.15), timesStock(2.05), timesStock(1.3));
+        floodRows(medium);
         faultRows(medium, ZERO);
 
         Flood mediumUnshared = add(flood(100, 3_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(mediumUnshared, timesStock(1.4), timesStock(1.3), timesStock(0.95));
+        floodRows(mediumUnshared);
         faultRows(mediumUnshared, ZERO);
 
         Flood large = add(flood(300, 10_000, true, Flood.Then.RESTART), "scale", "growth");
-        floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.22));
-        faultRows(large, timesStock(1.25));
-        row(large, Figure.LIVE_HEAP, timesStock(0.11));
-        row(large, Figure.RESTART, timesStock(0.6));
+        floodRows(large);
+        faultRows(large, NONE);
+        row(large, Figure.LIVE_HEAP);
+        row(large, Figure.RESTART);
 
         Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(largeUnshared, timesStock(0.9), timesStock(0.85), timesStock(0.35));
-        faultRows(largeUnshared, timesStock(0.35));
-        row(largeUnshared, Figure.LIVE_HEAP, NONE);
+        floodRows(largeUnshared);
+        faultRows(largeUnshared, NONE);
+        row(largeUnshared, Figure.LIVE_HEAP);
 
         Flood fewBrokers = add(flood(30, 10_000, true, Flood.Then.NOTHING), "growth");
         faultRows(fewBrokers, ZERO);
-        growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time", atMost(12));
-        growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
+        growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time");
+        growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap");
 
         Flood fewTopics = add(flood(300, 1_000, true, Flood.Then.SECOND_FLOOD), "growth");
-        floodRows(fewTopics, timesStock(4), timesStock(3.9), timesStock(5.5));
+        floodRows(fewTopics);
         faultRows(fewTopics, ZERO);
-        row(fewTopics, Figure.SHUTDOWN_TIME, timesStock(7.7));
-        row(fewTopics, Figure.SHUTDOWN_CPU, timesStock(7.9));
+        row(fewTopics, Figure.SHUTDOWN_TIME);
+        row(fewTopics, Figure.SHUTDOWN_CPU);
         row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
-        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(4.2));
-        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(4.2));
-        growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(3));
-        growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
+        row(fewTopics, Figure.SECOND_FLOOD_TIME);
+        row(fewTopics, Figure.SECOND_FLOOD_CPU);
+        growthRow(fewTopics, large, Figure.FLOOD_TIME, "time");
+        growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap");
     }
 
     private Flood flood(int brokers, int topics, boolean shared, Flood.Then then) {
@@ -212,10 +214,10 @@ final class Catalog {
         return new Flood(name, new Topics(brokers, topics / shrink, shared), shrink == 1 ? "4g" : "1g", then);
     }
 
-    private void floodRows(Flood flood, Bound time, Bound cpu, Bound lookups) {
-        row(flood, Figure.FLOOD_TIME, time);
-        row(flood, Figure.FLOOD_CPU, cpu);
-        row(flood, Figure.LOOKUP_P99, lookups);
+    private void floodRows(Flood flood) {
+        row(flood, Figure.FLOOD_TIME);
+        row(flood, Figure.FLOOD_CPU);
+        row(flood, Figure.LOOKUP_P99);
     }
 
     private void faultRows(Flood flood, Bound timeouts) {
@@ -227,82 +229,77 @@ final class Catalog {
 
     private void addRequests() {
         Topics few = new Topics(4, 1_000 / shrink, true);
-        cpuRow(new Lookups("lookup-4-shared", few, false), timesStock(0.22));
-        cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true), timesStock(0.14));
-        cpuRow(new Lookups("lookup-300-unshared", new Topics(300, few.each(), false), true), timesStock(0.24));
-        cpuRow(Lookups.oneAtATime("lookup-one-at-a-time", few), NONE);
-        row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO, atMost(1.3));
-        cpuRow(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), NONE);
-        cpuRow(new Registrations(10_000 / shrink, false), timesStock(0.16));
+        cpuRow(new Lookups("lookup-4-shared", few, false));
+        cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true));
+        cpuRow(new Lookups("lookup-300-unshared", new Topics(300, few.each(), false), true));
+        cpuRow(Lookups.oneAtATime("lookup-one-at-a-time", few));
+        row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO);
+        cpuRow(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)));
+        cpuRow(new Registrations(10_000 / shrink, false));
         Registrations changed = new Registrations(10_000 / shrink, true);
-        cpuRow(changed, timesStock(1.3));
-        row(changed, Figure.LOG_BYTES, atMost(180));
-        row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(5));
+        cpuRow(changed);
+        row(changed, Figure.LOG_BYTES);
+        row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90);
     }
 
-    private void cpuRow(Scenario requests, Bound must) {
-        row(add(requests, "versus"), Figure.CPU, must);
+    private void cpuRow(Scenario requests) {
+        row(add(requests, "versus"), Figure.CPU);
     }
 
     private void addRestarts() {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
-        row(restarts, Figure.ONE_ANSWERS, timesStock(1.4));
-        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.6));
-        row(restarts, Figure.ONE_ANSWERS_WITHOUT_ARCHIVE, NONE);
-        row(restarts, Figure.ALL_ANSWER, timesStock(1.65));
-        row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.68));
-        row(restarts, Figure.ALL_ANSWER_WITHOUT_ARCHIVE, NONE);
-        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.46));
+        row(restarts, Figure.ONE_ANSWERS);
+        row(restarts, Figure.ONE_ANSWERS_WITH_TLS);
+        row(restarts, Figure.ONE_ANSWERS_WITHOUT_ARCHIVE);
+        row(restarts, Figure.ALL_ANSWER);
+        row(restarts, Figure.ALL_ANSWER_WITH_TLS);
+        row(restarts, Figure.ALL_ANSWER_WITHOUT_ARCHIVE);
+        row(restarts, Figure.FIRST_LOOKUPS_P99);
     }
 
     private void addIdle() {
         Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
-        row(idle, Figure.IDLE_CPU, timesStock(10.4));
-        row(idle, Figure.LATER_IDLE_CPU, timesStock(10.5));
-        row(idle, Figure.WAKE_UPS, atMost(225));
-        row(idle, Figure.RESIDENT_MEMORY, timesStock(1.12));
+        row(idle, Figure.IDLE_CPU);
+        row(idle, Figure.LATER_IDLE_CPU);
+        row(idle, Figure.WAKE_UPS);
+        row(idle, Figure.RESIDENT_MEMORY);
     }
 
-    private void addFailovers(String profile, Bound afterShutdown) {
+    private void addFailovers(String profile) {
         killedLeaderRows(add(new Failover(Failover.Kind.KILLED, profile, false), "failover"));
-        row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT, NONE);
-        row(
-                add(new Failover(Failover.Kind.TERMINATED, profile, false), "failover"),
-                Figure.LONGEST_WAIT,
-                afterShutdown);
+        row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT);
+        row(add(new Failover(Failover.Kind.TERMINATED, profile, false), "failover"), Figure.LONGEST_WAIT);
     }
 
-    private void addMasterLoss(MasterLoss loss, Bound routed, int firstSendSeconds) {
-        row(add(loss, "failover"), Figure.MASTER_ROUTED, routed);
-        row(loss, Figure.FIRST_SEND, atMost(firstSendSeconds));
+    private void addMasterLoss(MasterLoss loss) {
+        row(add(loss, "failover"), Figure.MASTER_ROUTED);
+        row(loss, Figure.FIRST_SEND);
     }
 
     private void addSecurity() {
         Topics topics = new Topics(4, 1_000 / shrink, true);
-        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.UNSIGNED), atMost(1.1));
-        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.SIGNED), NONE);
-        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.TLS), NONE);
-        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.SIGNED), NONE);
-        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.TLS), NONE);
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.UNSIGNED));
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.SIGNED));
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.TLS));
+        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.SIGNED));
+        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.TLS));
         killedLeaderRows(add(new Failover(Failover.Kind.KILLED, "steady", true), "security"));
         killedLeaderRows(add(new Failover(Failover.Kind.KILLED, "fast", true), "security"));
     }
 
     private void killedLeaderRows(Failover killed) {
-        boolean fast = killed.profile().equals("fast");
-        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 1.65));
-        // A split vote adds a round of the election, which three runs need not show.
-        row(killed, Figure.LONGEST_WAIT, atMost(fast ? 2.4 : 3.5));
+        row(killed, Figure.MEDIAN_WAIT);
+        row(killed, Figure.LONGEST_WAIT);
     }
 
-    private void securityRows(SecurityCost cost, Bound ratio) {
+    private void securityRows(SecurityCost cost) {
         add(cost, "security");
-        row(cost, Figure.OPEN_CPU, NONE);
-        row(cost, Figure.SECURED_CPU, NONE);
-        row(cost, Figure.SECURED_RATIO, ratio);
+        row(cost, Figure.OPEN_CPU);
+        row(cost, Figure.SECURED_CPU);
+        row(cost, Figure.SECURED_RATIO);
     }
 
-    private <S extends Scenario> S add(S scenario, String... subcommands) {
+    private <S extends Benchmark> S add(S scenario, String... subcommands) {
         scenarios.add(scenario);
         for (String subcommand : subcommands) {
             selections.computeIfAbsent(subcommand, name -> new ArrayList<>()).add(scenario);
@@ -310,25 +307,46 @@ final class Catalog {
         return scenario;
     }
 
-    private void row(Scenario scenario, Figure figure, Bound must) {
-        String title = scenario.title() + ": " + figure.title() + (figure.unit().isEmpty() ? "" : ", " + figure.unit());
-        lines.add(results -> Optional.ofNullable(results.get(scenario.name()))
-                .map(rounds -> new Row(title, rounds.stock(figure), rounds.ours(figure), must)));
+    private void row(Scenario scenario, Figure figure) {
+        row(scenario, figure, NONE);
     }
 
-    private void growthRow(Flood small, Flood large, Figure figure, String what, Bound must) {
+    private void row(Scenario scenario, Figure figure, Bound must) {
+        lines.add(results -> Stream.ofNullable(results.get(scenario.name()))
+                .map(rounds -> row(scenario.title(), rounds, figure, must)));
+    }
+
+    private static Row row(String subject, Rounds rounds, Figure figure, Bound must) {
+        String title = subject + ": " + figure.title() + (figure.unit().isEmpty() ? "" : ", " + figure.unit());
+        return new Row(title, rounds.stock(figure), rounds.ours(figure), must);
+    }
+
+    private void addInterfaces() {
+        Estate.all(shrink).forEach(estate -> add(new Interfaces(estate), "interfaces"));
+        lines.add(results -> results.entrySet().stream()
+                .filter(result -> result.getKey().startsWith(Interfaces.PREFIX))
+                .flatMap(result -> Stream.of(Figure.CALL_TIME, Figure.CALL_CPU)
+                        .map(figure -> row(
+                                result.getKey().substring(Interfaces.PREFIX.length()),
+                                result.getValue(),
+                                figure,
+                                NONE)))
+                .filter(row -> row.ours().isPresent()));
+    }
+
+    private void growthRow(Flood small, Flood large, Figure figure, String what) {
         String title = "from " + small.topics() + " to " + large.topics() + ": growth of the " + what + ", times";
         lines.add(results -> {
             Rounds from = results.get(small.name());
             Rounds to = results.get(large.name());
             if (from == null || to == null) {
-                return Optional.empty();
+                return Stream.empty();
             }
-            return Optional.of(new Row(
+            return Stream.of(new Row(
                     title,
                     factor(from.stock(figure), to.stock(figure)),
                     factor(from.ours(figure), to.ours(figure)),
-                    must));
+                    NONE));
         });
     }
 

@@ -5,8 +5,8 @@ import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.outage.ProxyOutage;
 import io.github.raftns.bench.outage.TableOutage;
+import io.github.raftns.bench.scenario.Benchmark;
 import io.github.raftns.bench.scenario.Pace;
-import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param rounds empty for those of the pace
  * @param nodeFlags what the user has added to the shipped flags of the nodes
  * @param installation the directory that the script has prepared for the servers
+ * @param former the same for the former release, if this code is to be compared with that
  */
 record Options(
         String subcommand,
@@ -38,7 +39,8 @@ record Options(
         int nodes,
         String nodeFlags,
         String commit,
-        Path installation) {
+        Path installation,
+        Optional<Path> former) {
     private static final int USUAL_NODES = 3;
     private static final Set<String> PARTS_OF_ALL = Set.of("versus", "scale", "growth", "failover", "cost");
 
@@ -64,7 +66,8 @@ record Options(
                 Integer.parseInt(given.get("nodes")),
                 given.get("nodeFlags").strip(),
                 given.get("commit"),
-                Path.of(given.get("installation")));
+                Path.of(given.get("installation")),
+                Optional.of(given.get("former")).filter(path -> !path.isEmpty()).map(Path::of));
     }
 
     /** Tells whether the run starts stock servers. */
@@ -78,7 +81,7 @@ record Options(
     }
 
     /** Stock has controllers only from 5.0 on, and the loss of their leader is measured with three. */
-    boolean canRun(Scenario scenario) {
+    boolean canRun(Benchmark scenario) {
         if (scenario instanceof Outage outage && outage.event().needsRoot()) {
             return System.getProperty("user.name").equals("root");
         }
@@ -107,7 +110,7 @@ record Options(
     }
 
     /** Returns the options under which a benchmark's results are written, as if its part had been run alone. */
-    Options partOf(Scenario scenario) {
+    Options partOf(Benchmark scenario) {
         if (!pattern.isEmpty() && !save && !isChart()) {
             return this;
         }
@@ -129,7 +132,8 @@ record Options(
                 nodes,
                 nodeFlags,
                 commit,
-                installation);
+                installation,
+                former);
     }
 
     private boolean isPart() {

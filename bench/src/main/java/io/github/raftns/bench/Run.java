@@ -2,8 +2,8 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.JsonResult;
+import io.github.raftns.bench.scenario.Benchmark;
 import io.github.raftns.bench.scenario.Rounds;
-import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,7 +30,7 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
     private record Step(String name, Measurement measurement) {}
 
     @SuppressWarnings("checkstyle:IllegalCatch") // a failure is reported, and the rest of a long run is kept
-    static Run of(List<Scenario> scenarios, Setup setup) throws InterruptedException {
+    static Run of(List<Benchmark> scenarios, Setup setup) throws InterruptedException {
         Map<String, Rounds> results = new LinkedHashMap<>();
         List<String> failures = new ArrayList<>();
         long begun = System.nanoTime();
@@ -68,11 +68,11 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
         return new JsonResult(settings, results, failures);
     }
 
-    private static List<Step> steps(List<Scenario> scenarios) {
+    private static List<Step> steps(List<Benchmark> scenarios) {
         List<Step> steps = new ArrayList<>();
-        Deque<Scenario> left = new ArrayDeque<>(scenarios);
+        Deque<Benchmark> left = new ArrayDeque<>(scenarios);
         while (!left.isEmpty()) {
-            Scenario next = left.remove();
+            Benchmark next = left.remove();
             if (next instanceof Outage first
                     && first.earlyFence()
                     && left.peek() instanceof Outage second
@@ -82,7 +82,7 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
                         first.name() + " and " + second.name(),
                         setup -> Outage.runTogether(List.of(first, second), setup)));
             } else {
-                steps.add(new Step(next.name(), setup -> Map.of(next.name(), next.run(setup))));
+                steps.add(new Step(next.name(), next::measure));
             }
         }
         return steps;

@@ -11,11 +11,11 @@ import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.ApplicationKind;
+import io.github.raftns.bench.scenario.Benchmark;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Rounds;
-import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import java.util.List;
@@ -47,7 +47,8 @@ final class CatalogTest {
                                 "nodes=3",
                                 "nodeFlags= ",
                                 "commit=c0ffee",
-                                "installation=none"),
+                                "installation=none",
+                                "former="),
                         Stream.of(changes))
                 .forEach(argument -> given.put(argument.substring(0, argument.indexOf('=')), argument));
         return Options.parse(given.values().toArray(String[]::new));
@@ -69,7 +70,7 @@ final class CatalogTest {
     @Test
     void aPatternSelectsByNameAndOneThatMatchesNothingListsTheNames() {
         assertThat(BenchMain.matching(catalog.selection("all"), "300x10000"))
-                .extracting(Scenario::name)
+                .extracting(Benchmark::name)
                 .containsExactly("flood-300x10000-shared", "flood-300x10000-unshared");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> BenchMain.matching(catalog.selection("versus"), "flood"))
@@ -222,7 +223,7 @@ final class CatalogTest {
 
     @Test
     void theWholeRunWritesThePage() {
-        assertThat(options("check=true").writesPage()).isTrue();
+        assertThat(options().writesPage()).isTrue();
     }
 
     @ParameterizedTest
@@ -243,7 +244,7 @@ final class CatalogTest {
 
     @Test
     void theWholeRunMeasuresEveryRowOfThePage() {
-        assertThat(catalog.selection("all")).extracting(Scenario::name).containsAll(PageRows.benchmarks());
+        assertThat(catalog.selection("all")).extracting(Benchmark::name).containsAll(PageRows.benchmarks());
     }
 
     @Test

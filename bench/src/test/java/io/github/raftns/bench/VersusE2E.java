@@ -34,6 +34,7 @@ final class VersusE2E {
         "all,  registration-changed,      1",
         "all,  lookup-outer-port,         1",
         "polls, poll-2s,                  1",
+        "interfaces, small,               3",
         "all,  in-turn,                   1",
         "cost, ^restart,                  3",
         "all,  everything-restarts,       1",

@@ -25,7 +25,8 @@ public record Installation(
         String nodeClassPath,
         List<String> nodeFlags,
         List<String> flagsWithoutArchive,
-        List<String> nodeEnvironment) {
+        List<String> nodeEnvironment,
+        List<String> nsCommand) {
     /** Reads what {@code bin/bench} has prepared in this directory. Its files have one word on each line. */
     public static Installation read(Path directory) throws IOException {
         List<String> command = Files.readAllLines(directory.resolve("node-command"));
@@ -35,7 +36,8 @@ public record Installation(
                 classPath(command.get(command.lastIndexOf("-cp") + 1)),
                 flags(command),
                 flags(Files.readAllLines(directory.resolve("node-command-without-archive"))),
-                Files.readAllLines(directory.resolve("node-environment")));
+                Files.readAllLines(directory.resolve("node-environment")),
+                Files.readAllLines(directory.resolve("ns-command")));
     }
 
     private static List<String> flags(List<String> command) {
@@ -56,13 +58,24 @@ public record Installation(
     /** Runs nodes from the class path of this JVM, where the logging rules of the tests may hide those of the node. */
     public static Installation ofThisJvm() {
         List<String> flags = List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml");
-        return new Installation(TestJvm.buildDirectory(), List.of(), TestJvm.classPath(), flags, flags, List.of());
+        List<String> ns = List.of(
+                TestJvm.javaHome().resolve("bin/java").toString(),
+                "-cp",
+                TestJvm.classPath(),
+                "io.github.raftns.cli.NsMain");
+        return new Installation(TestJvm.buildDirectory(), List.of(), TestJvm.classPath(), flags, flags, List.of(), ns);
     }
 
     /** Returns the installation as it is if nobody has run {@code bin/record-classes}. */
     Installation withoutArchive() {
         return new Installation(
-                directory, wrapper, nodeClassPath, flagsWithoutArchive, flagsWithoutArchive, nodeEnvironment);
+                directory,
+                wrapper,
+                nodeClassPath,
+                flagsWithoutArchive,
+                flagsWithoutArchive,
+                nodeEnvironment,
+                nsCommand);
     }
 
     /** Returns the command that runs a node's JVM. Stock servers must not get its environment. */

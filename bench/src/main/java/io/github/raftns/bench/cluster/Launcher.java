@@ -62,19 +62,22 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
 
     /** @param withControllers whether each server embeds a controller */
     public Server stock(String name, String heap, boolean withControllers) throws InterruptedException {
-        return stock(name, heap, withControllers, List.of());
+        return stock(name, heap, NameServerSpec.stock(stockVersion).withControllers(withControllers), List.of());
     }
 
     /** Starts servers that also accept TLS, which is stock's default. Each then makes a certificate at its start. */
     public Server stockWithTls(String name, String heap) throws InterruptedException {
-        return stock(name + "-tls", heap, false, List.of("-Dtls.server.mode=permissive"));
+        return stock(name + "-tls", heap, NameServerSpec.stock(stockVersion), List.of("-Dtls.server.mode=permissive"));
     }
 
-    private Server stock(String name, String heap, boolean withControllers, List<String> moreFlags)
+    /** Starts servers with their own heap, and these settings. */
+    public Server stock(String name, Map<String, String> settings) throws InterruptedException {
+        return stock(name, STOCK_HEAP, NameServerSpec.stock(stockVersion).with(settings), List.of());
+    }
+
+    private Server stock(String name, String heap, NameServerSpec spec, List<String> moreFlags)
             throws InterruptedException {
-        NameServerSpec spec = NameServerSpec.stock(stockVersion)
-                .withControllers(withControllers)
-                .from(installation.readable(stockVersion.classPath()));
+        spec.from(installation.readable(stockVersion.classPath()));
         List<String> flags = new ArrayList<>(flags(heap, STOCK_FLAGS));
         flags.add("-Xms" + heap); // stock's script starts with the whole heap
         flags.addAll(moreFlags);

@@ -127,8 +127,6 @@ public final class BrokerTable {
         String first = bodyOfFirstTopic();
         EncodedBody body = EncodedBody.joined(
                 List.of(EncodedBody.utf8(first.substring(0, first.indexOf(TABLE_END))), afterFirstTopic));
-        CRC32 crc = new CRC32();
-        crc.update(body.buffer());
         SortedMap<String, String> fields = identity();
         fields.put("haServerAddr", haAddress());
         if (!realistic) {
@@ -136,8 +134,15 @@ public final class BrokerTable {
         }
         fields.put("enableActingMaster", "false");
         fields.put("compressed", "false");
-        fields.put("bodyCrc32", Long.toString(crc.getValue() & CRC_MASK));
+        fields.put("bodyCrc32", checksum(body));
         return OutgoingRequest.of(RequestCode.REGISTER_BROKER, fields, body);
+    }
+
+    /** Returns the field {@code bodyCrc32} of a registration. */
+    public static String checksum(EncodedBody body) {
+        CRC32 crc = new CRC32();
+        crc.update(body.buffer());
+        return Long.toString(crc.getValue() & CRC_MASK);
     }
 
     /** Returns an {@code UNREGISTER_BROKER} (code 104) request. */
@@ -218,7 +223,7 @@ public final class BrokerTable {
         return new TopicTable(version(), reported, FilterServers.of(List.of()));
     }
 
-    private static ReportedTopic reported(String name, int queues) {
+    public static ReportedTopic reported(String name, int queues) {
         return ReportedTopic.of(new TopicConfig(new TopicName(name), queues, queues, Permission.of(6), 0));
     }
 }

@@ -42,9 +42,6 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
     public static final MasterLoss HANGS_WITH_LEADER =
             new MasterLoss("failover-master-and-leader-hang", "a master and the leader hang", true, true);
 
-    /** The default of the brokers. */
-    public static final int HEARTBEAT_TIMEOUT_SECONDS = 10;
-
     private static final String GROUP = "pair";
     private static final String HEAP = "512m";
     private static final int SENDS_PER_SECOND = 10;

@@ -76,6 +76,13 @@ public record Report(
                 .collect(Collectors.joining("\n"));
     }
 
+    /** Returns rows whose sides are not stock and raftns. */
+    public static String table(List<Row> rows, String first, String second) {
+        return table(
+                List.of("what", first, second, "ratio", "must"),
+                rows.stream().map(Row::cells).toList());
+    }
+
     private String cpuShareTable() {
         return cpuShares.isEmpty()
                 ? ""

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bound must) {
     static final List<String> COLUMNS = List.of("what", "stock", "raftns", "raftns / stock", "must");
 
-    boolean missesMust() {
+    public boolean missesMust() {
         return check() == Bound.Outcome.MISSED;
     }
 

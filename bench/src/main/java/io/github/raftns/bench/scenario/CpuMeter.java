@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Measures the CPU time of all servers of one side, and the share that each kind of thread has in it. */
-final class CpuMeter {
+public final class CpuMeter {
     private static final Map<ThreadTimes.Kind, Figure> SHARES = Map.of(
             ThreadTimes.Kind.COMPILER, Figure.COMPILER_SHARE,
             ThreadTimes.Kind.EVENT_LOOP, Figure.EVENT_LOOP_SHARE,
@@ -19,7 +19,7 @@ final class CpuMeter {
      *
      * @param shares of the time of all threads, also if the meter leaves the compilers out
      */
-    record Usage(Duration time, Figures shares) {
+    public record Usage(Duration time, Figures shares) {
         /** Returns the shares, and the time for each of so many requests. */
         Figures perRequest(long requests) {
             return shares.with(Figure.CPU, time.toNanos() / 1e3 / requests);
@@ -27,12 +27,12 @@ final class CpuMeter {
     }
 
     /** Holds the readings at the start of a measurement. */
-    final class Measurement {
+    public final class Measurement {
         private final ThreadTimes threadsBefore = server.threadTimes();
         private final Duration before = server.cpu();
 
         /** Returns what was used since the start. Any thread. */
-        Usage finish() {
+        public Usage finish() {
             Duration all = server.cpu().minus(before);
             return usage(all, server.threadTimes().since(threadsBefore), countsCompilers);
         }
@@ -52,11 +52,11 @@ final class CpuMeter {
     }
 
     /** Returns a meter that leaves out the time of the JIT compiler threads. */
-    static CpuMeter withoutCompilers(Server server) {
+    public static CpuMeter withoutCompilers(Server server) {
         return new CpuMeter(server, false);
     }
 
-    Measurement start() {
+    public Measurement start() {
         return new Measurement();
     }
 

@@ -31,6 +31,8 @@ public enum Figure {
     ALL_ANSWER_WITHOUT_ARCHIVE("until all answer, nodes without a class archive", "s"),
     FIRST_LOOKUPS_P99("the first lookups of one, p99", "ms"),
     CPU("CPU", "µs"),
+    CALL_TIME("elapsed", "ms"),
+    CALL_CPU("CPU of the servers", "ms"),
     OPEN_CPU("CPU with everything off", "µs"),
     SECURED_CPU("CPU with everything on", "µs"),
     SECURED_RATIO("on against off", "times"),

@@ -26,6 +26,7 @@ final class InstallationTest {
                 directory.resolve("node-command-without-archive"),
                 List.of("java", "-Xmx512m", "-Xms32m", "-cp", "*", "Main"));
         Files.write(directory.resolve("node-environment"), List.of("MALLOC_ARENA_MAX=2"));
+        Files.write(directory.resolve("ns-command"), List.of("java", "NsMain"));
         Files.write(directory.resolve("wrapper"), List.of("setpriv"));
         installation = Installation.read(directory);
     }

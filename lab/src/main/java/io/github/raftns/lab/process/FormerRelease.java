@@ -31,6 +31,11 @@ public enum FormerRelease {
         return V0_7_0;
     }
 
+    /** Builds the latest one for {@code bin/bench}, and prints the path of its source tree. */
+    public static void main(String[] arguments) throws InterruptedException {
+        System.out.println(BuildCache.alone(latest()::built));
+    }
+
     public String version() {
         return version;
     }
@@ -99,7 +104,7 @@ public enum FormerRelease {
         Path pom = tree.resolve("pom.xml");
         Files.writeString(
                 pom, Files.readString(pom).replace("-Xplugin:ErrorProne", "-Xplugin:ErrorProne -XepDisableAllChecks"));
-        packageModules(tree, "client,namesrv-raft,agent");
+        packageModules(tree, "client,cli,namesrv-raft,agent");
     }
 
     private void packageModules(Path tree, String modules) throws InterruptedException {
