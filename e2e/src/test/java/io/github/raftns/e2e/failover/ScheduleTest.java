@@ -17,7 +17,7 @@ final class ScheduleTest {
     @ParameterizedTest
     @FieldSource(RELEASES)
     void theDefaultSeedsRunWithAndWithoutEverySetting(OtherRelease release) {
-        for (Setting setting : Setting.values()) {
+        for (Setting setting : Setting.OF_SEEDS) {
             assertThat(defaultSeeds(release))
                     .as("%s", setting)
                     .anyMatch(schedule -> schedule.settings().contains(setting))

@@ -10,11 +10,8 @@ import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -117,10 +114,8 @@ final class LogProposer implements Proposer {
             window.enterFirst(counted, apply); // an election must not wait behind a flood of registrations
             return expireAfter(deadlineBehindReleased(), proposal);
         }
-        boolean removesBroker = command instanceof ExpireBroker
-                || command instanceof FenceBroker
-                || command instanceof UnregisterBroker;
-        if (!window.enter(counted, removesBroker, apply)) {
+        // Only tables wait for a wave. On a slow disk or a long link, that can cost a write one more round.
+        if (!window.enter(counted, bucketsOf(command) <= 1, apply)) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);

@@ -42,6 +42,7 @@ final class ProposalWindow {
 
     /**
      * @param commandBytes may exceed the command's length if it takes long to apply
+     * @param isUrgent whether it waits for no wave, and takes the waiting proposals along
      * @param propose runs in this or a later call on the window; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */

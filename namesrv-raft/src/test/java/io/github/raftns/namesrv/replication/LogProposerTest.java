@@ -97,6 +97,7 @@ class LogProposerTest {
         List<CompletableFuture<Outcome>> tables = IntStream.range(0, 7)
                 .mapToObj(broker -> withDefaults.propose(table, Origin.NONE).toCompletableFuture())
                 .toList();
+        withDefaults.propose(new ChangePermission(new BrokerName("b"), true, 0), Origin.NONE); // takes them along
         FailoverGroup group = FailoverGroup.absent(new BrokerName("a")).nextRevision();
         CompletableFuture<Outcome> election = withDefaults
                 .propose(new ChangeFailoverGroup(group, EventKind.MASTER_ELECTED, new Term(1)), Origin.NONE)
@@ -139,12 +140,13 @@ class LogProposerTest {
         for (int broker = 0; broker < 300; broker++) {
             withDefaults.propose(table, Origin.NONE);
         }
-        assertThat(log).hasSize(16);
-
+        List<Integer> unapplied = new ArrayList<>();
         for (int ended = 0; ended < 300; ended++) {
+            unapplied.add(log.size() - ended);
             log.get(ended).getDone().run(new Status(1, "lost"));
-            assertThat(log).hasSize(Math.min(300, ended + 17));
         }
+
+        assertThat(unapplied).contains(16).allMatch(tables -> tables <= 16);
         assertThat(withDefaults.inFlight()).isZero();
     }
 
