@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
@@ -114,8 +115,9 @@ final class LogProposer implements Proposer {
             window.enterFirst(counted, apply); // an election must not wait behind a flood of registrations
             return expireAfter(deadlineBehindReleased(), proposal);
         }
-        // Only tables wait for a wave. On a slow disk or a long link, that can cost a write one more round.
-        if (!window.enter(counted, bucketsOf(command) <= 1, apply)) {
+        // A wave can cost a write one more round, so only those wait for one that come by the hundred.
+        boolean waitsForWave = bucketsOf(command) > 1 || command instanceof PutKv;
+        if (!window.enter(counted, !waitsForWave, apply)) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);

@@ -10,8 +10,8 @@ import io.github.raftns.rpc.model.TopicSet;
 import java.util.Optional;
 
 /**
- * Remembers that the stored topics, apart from those that an operator has pinned, have equalled a broker's report. While
- * they still do, the broker need not send its table again.
+ * Remembers that the stored topics, apart from those that an operator has pinned, have equalled a broker's report.
+ * While they still do, the broker need not send its table again.
  *
  * @param topics the view's topics at that time
  */

@@ -12,8 +12,8 @@
  *   <li>{@code TableOffers} lets a follower leave a new broker's table to the leader.
  *   <li>{@code RegistrationProcessor} parses the body and diffs it against the route view.
  *   <li>{@code RegistrationSubmitter} hands the diff to the {@code WriteSubmitter}, which takes it to the leader.
- *   <li>{@code TopicReconciler} records the report. {@code OmittedTopics} finds the topics that three tables have omitted,
- *       and {@code TopicRemover} removes them.
+ *   <li>{@code TopicReconciler} records the report. {@code OmittedTopics} finds the topics that three tables have
+ *       omitted, and {@code TopicRemover} removes them.
  *   <li>{@code RegistrationReplies} replies once this node has applied the result.
  * </ol>
  *

@@ -70,7 +70,7 @@ final class KvRows {
         return before == null ? row.key().length + row.value().length : row.value().length - before.length;
     }
 
-    /** Returns the bytes of a row that count towards {@link KvValue#ALL_ITEMS_BYTES_MAX}; 0 unless it is a namespace or an item. */
+    /** Returns the bytes of a namespace's or an item's row, and 0 for any other row. */
     static long bytes(byte[] key, byte[] value) {
         return key[0] == RowKind.NAMESPACE.letter() || key[0] == RowKind.KV.letter() ? key.length + value.length : 0;
     }
