@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs each benchmark on the former release and on this code, and finds the figures in which this code is clearly
- * slower. One run can be unlucky, so a benchmark with such a figure runs again in the other order, and the figure counts
- * only if it is clearly slower in both.
+ * slower. One run can be unlucky, so a benchmark with such a figure runs again in the other order, and the figure
+ * counts only if it is clearly slower in both.
  */
 final class ReleaseCheck {
     private static final double MARGIN = 1.15;

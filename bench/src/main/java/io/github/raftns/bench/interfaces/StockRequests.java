@@ -14,7 +14,8 @@ final class StockRequests {
     private static final Map<String, String> BROKER = Map.of("brokerName", "broker-1");
     private static final byte[] QUEUES = """
             {"brokerDatas":[],"queueDatas":[
-            {"brokerName":"broker-1","perm":6,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}]}""".getBytes(StandardCharsets.UTF_8);
+            {"brokerName":"broker-1","perm":6,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}
+            ]}""".getBytes(StandardCharsets.UTF_8);
 
     private final Timings timings;
     private final Connections servers;
