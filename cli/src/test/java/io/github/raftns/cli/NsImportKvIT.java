@@ -238,6 +238,29 @@ class NsImportKvIT {
         assertThat(refused.lines()).isEmpty();
     }
 
+    @Test
+    void itemsThatDoNotFitBesideThoseOfTheClusterAreRefusedBeforeTheFirstWrite() throws IOException {
+        String value = "v".repeat(50_000);
+        IntStream.range(0, 50).forEach(number -> cluster.node(1).kv("theirs", "key-" + number, value));
+        String items = IntStream.range(0, 50)
+                .mapToObj(number -> "\"key-" + number + "\":\"w" + value + "\"")
+                .collect(Collectors.joining(","));
+        String beside = file("{\"configTable\":{\"mine\":{" + items + "}}}");
+
+        Ns planned = Ns.ask(cluster.all(), "import-kv", beside, "--dry-run");
+        Ns refused = Ns.ask(cluster.all(), "import-kv", beside);
+
+        assertThat(planned.code()).isEqualTo(1);
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).isEqualTo(planned.err()).contains("do not fit beside", "at most 4 MiB");
+        assertThat(cluster.node(1).puts).hasValue(0);
+
+        String instead = file("{\"configTable\":{\"theirs\":{" + items + "}}}");
+
+        assertThat(Ns.ask(cluster.all(), "import-kv", instead, "--overwrite").code())
+                .isZero();
+    }
+
     private String file(String content) throws IOException {
         return Files.writeString(directory.resolve("kvConfig.json"), content).toString();
     }

@@ -38,11 +38,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
 
     private static final String FORM = "{\"configTable\":{\"namespace\":{\"key\":\"value\"}}}";
 
-    private static final String TOO_MUCH = "a cluster keeps at most " + (KvValue.ALL_ITEMS_BYTES_MAX >> 20)
-            + " MiB of keys and values; remove items from the file";
-
-    /** An item's row has at least this many bytes beside its texts. */
-    private static final int ROW_BYTES = 5;
+    private static final String TOO_MUCH = KvSize.LIMIT + "; remove items from the file";
 
     KvFile {
         items = Collections.unmodifiableSortedMap(new TreeMap<>(items));
@@ -72,10 +68,8 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             if (Files.isDirectory(file)) {
                 throw new CliFailure(file + ": a directory; expected the file kvConfig.json of a NameServer");
             }
-            long size = Files.size(file);
-            if (size > BYTES_MAX) {
-                throw new CliFailure(
-                        file + ": " + size + " bytes; at most " + BYTES_MAX + " are read, since " + TOO_MUCH);
+            if (Files.size(file) > BYTES_MAX) {
+                throw new CliFailure(file + ": it has over " + (BYTES_MAX >> 20) + " MiB and is not read; " + TOO_MUCH);
             }
             byte[] bytes = Files.readAllBytes(file);
             if (bytes.length == 0) {
@@ -164,8 +158,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String key = json.currentName();
                 JsonToken value = json.nextToken();
-                String text = namespace + key + (value.isScalarValue() ? json.getString() : "");
-                bytes += ROW_BYTES + text.getBytes(StandardCharsets.UTF_8).length;
+                bytes += KvSize.ofItem(namespace, key, value.isScalarValue() ? json.getString() : "");
                 if (bytes > KvValue.ALL_ITEMS_BYTES_MAX) {
                     throw new CliFailure(file + ": its items are too large, since " + TOO_MUCH);
                 }

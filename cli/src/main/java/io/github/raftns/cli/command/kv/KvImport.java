@@ -12,8 +12,10 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.wire.KvNamespaces;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Plans and performs the import of each item of a file, and records the outcomes. Repeating it is harmless, since equal
@@ -68,6 +71,14 @@ final class KvImport {
         private Item with(Outcome other, String why) {
             return new Item(key, value, here, other, why);
         }
+
+        private long growth() {
+            return outcome.isWrite() ? bytesWith(value.text()) - (here == null ? 0 : bytesWith(here)) : 0;
+        }
+
+        private long bytesWith(String text) {
+            return KvSize.ofItem(key.namespace().value(), key.key(), text);
+        }
     }
 
     private final Map<KvKey, Item> items;
@@ -76,9 +87,13 @@ final class KvImport {
         this.items = items;
     }
 
-    /** Compares the file's items with those of the cluster. It writes nothing. */
+    /**
+     * Compares the file's items with those of the cluster. It writes nothing.
+     *
+     * @throws CliFailure also if the cluster has no room for the items
+     */
     static KvImport plan(HostPort address, NodeConnection node, KvFile file, boolean overwrite) throws CliFailure {
-        SortedSet<KvNamespace> namespaces = new TreeSet<>();
+        SortedSet<KvNamespace> namespaces = namespaces(address, node);
         file.items().keySet().forEach(key -> namespaces.add(key.namespace()));
         SortedMap<KvNamespace, Facts> here = new TreeMap<>();
         for (KvNamespace namespace : namespaces) {
@@ -97,7 +112,26 @@ final class KvImport {
             }
             items.put(key, new Item(key, value, has, outcome, ""));
         });
+        requireRoom(here, items.values());
         return new KvImport(items);
+    }
+
+    private static void requireRoom(Map<KvNamespace, Facts> here, Collection<Item> items) throws CliFailure {
+        long bytes = 0;
+        for (Map.Entry<KvNamespace, Facts> table : here.entrySet()) {
+            String namespace = table.getKey().value();
+            bytes += KvSize.ofNamespace(namespace);
+            for (Map.Entry<String, String> item :
+                    table.getValue().things().get(Facts.WHOLE).entrySet()) {
+                bytes += KvSize.ofItem(namespace, item.getKey(), item.getValue());
+            }
+        }
+        long growth = items.stream().mapToLong(Item::growth).sum();
+        long excess = bytes + growth - KvValue.ALL_ITEMS_BYTES_MAX;
+        if (excess > 0) {
+            throw new CliFailure("the items do not fit beside those of the cluster, by " + excess + " bytes, since "
+                    + KvSize.LIMIT + "; nothing was written");
+        }
     }
 
     /** Writes the new and the replaced items. It sends no further writes after a failure. */
@@ -123,6 +157,17 @@ final class KvImport {
 
     long count(Outcome outcome) {
         return items.values().stream().filter(item -> item.outcome() == outcome).count();
+    }
+
+    private static SortedSet<KvNamespace> namespaces(HostPort address, NodeConnection node) throws CliFailure {
+        Answer<KvNamespaces> answer =
+                Nodes.settled(address, node.kvNamespaces()).join();
+        if (!answer.given()) {
+            throw new CliFailure(address + ": its key-value namespaces cannot be listed: " + answer.problem());
+        }
+        return answer.value().getNamesList().stream()
+                .map(KvNamespace::new)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Facts table(HostPort address, NodeConnection node, KvNamespace namespace) throws CliFailure {
