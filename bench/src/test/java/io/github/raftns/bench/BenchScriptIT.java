@@ -30,19 +30,18 @@ final class BenchScriptIT {
                 "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
                 "micro --check          | --check does not go with micro",
-                "failover --nodes 5     | --nodes goes with all, versus, scale, growth and cost",
+                "failover --nodes 5     | --nodes does not go with failover",
                 "outage --nodes 1       | --nodes does not go with outage",
                 "micro Lookup Header    | one pattern at a time; to select both, give 'Lookup|Header'",
                 "versus --fast          | unknown option --fast"
             })
-    void whatIsWrongIsNamedBeforeTheChoices(String arguments, String complaint)
-            throws IOException, InterruptedException {
+    void whatIsWrongIsNamedInOneLine(String arguments, String complaint) throws IOException, InterruptedException {
         String[] words = arguments.split(" ");
         Scripts.Result result = new Scripts(scratch).run("bench", words);
 
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).startsWith("bench: " + complaint + "\n" + CHOICES);
+        assertThat(result.err()).isEqualTo("bench: " + complaint + "; see 'bench --help'\n");
     }
 
     @Test
