@@ -8,7 +8,9 @@ import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Progress;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.wire.KvNamespaces;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +55,14 @@ public final class Nodes implements AutoCloseable {
             }
             throw fault;
         }
+    }
+
+    public List<KvNamespace> kvNamespaces(HostPort address) throws CliFailure {
+        Answer<KvNamespaces> answer = ask(address, NodeConnection::kvNamespaces);
+        if (!answer.given()) {
+            throw new CliFailure("the key-value namespaces of " + address + " cannot be listed: " + answer.problem());
+        }
+        return answer.value().getNamesList().stream().map(KvNamespace::new).toList();
     }
 
     /** Returns a reader of routes that uses the first of these servers that answers. */

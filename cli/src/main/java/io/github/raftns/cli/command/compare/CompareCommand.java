@@ -15,7 +15,6 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.MasterOrder;
 import io.github.raftns.rpc.model.UnorderedTopics;
-import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -135,12 +134,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     /** Leaves out the unordered topics, which mean nothing to a stock server. */
     private static List<KvNamespace> namespacesOf(Nodes nodes, HostPort here) throws CliFailure {
-        Answer<KvNamespaces> answer = nodes.ask(here, NodeConnection::kvNamespaces);
-        if (!answer.given()) {
-            throw new CliFailure("the key-value namespaces of " + here + " cannot be listed: " + answer.problem());
-        }
-        return answer.value().getNamesList().stream()
-                .map(KvNamespace::new)
+        return nodes.kvNamespaces(here).stream()
                 .filter(namespace ->
                         !namespace.equals(UnorderedTopics.NAMESPACE) && !namespace.equals(MasterOrder.NAMESPACE))
                 .toList();

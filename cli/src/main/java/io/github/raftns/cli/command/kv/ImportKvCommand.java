@@ -63,7 +63,7 @@ public final class ImportKvCommand implements Callable<Integer> {
             Answer<NodeStatus> asked = FirstAnswer.of(ns, nodes, ns.addresses(), NodeConnection::status);
             address = asked.address();
             NodeConnection node = connection(nodes, address);
-            plan = KvImport.plan(address, node, read, overwrite);
+            plan = KvImport.plan(nodes, address, read, overwrite);
             if (!dryRun) {
                 plan.write(address, node);
             }

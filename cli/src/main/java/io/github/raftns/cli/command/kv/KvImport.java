@@ -12,7 +12,6 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.wire.KvNamespaces;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Plans and performs the import of each item of a file, and records the outcomes. Repeating it is harmless, since equal
@@ -92,12 +90,12 @@ final class KvImport {
      *
      * @throws CliFailure also if the cluster has no room for the items
      */
-    static KvImport plan(HostPort address, NodeConnection node, KvFile file, boolean overwrite) throws CliFailure {
-        SortedSet<KvNamespace> namespaces = namespaces(address, node);
+    static KvImport plan(Nodes nodes, HostPort address, KvFile file, boolean overwrite) throws CliFailure {
+        SortedSet<KvNamespace> namespaces = new TreeSet<>(nodes.kvNamespaces(address));
         file.items().keySet().forEach(key -> namespaces.add(key.namespace()));
         SortedMap<KvNamespace, Facts> here = new TreeMap<>();
         for (KvNamespace namespace : namespaces) {
-            here.put(namespace, table(address, node, namespace));
+            here.put(namespace, table(nodes, address, namespace));
         }
         Map<KvKey, Item> items = new LinkedHashMap<>();
         file.items().forEach((key, value) -> {
@@ -159,20 +157,8 @@ final class KvImport {
         return items.values().stream().filter(item -> item.outcome() == outcome).count();
     }
 
-    private static SortedSet<KvNamespace> namespaces(HostPort address, NodeConnection node) throws CliFailure {
-        Answer<KvNamespaces> answer =
-                Nodes.settled(address, node.kvNamespaces()).join();
-        if (!answer.given()) {
-            throw new CliFailure(address + ": its key-value namespaces cannot be listed: " + answer.problem());
-        }
-        return answer.value().getNamesList().stream()
-                .map(KvNamespace::new)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Facts table(HostPort address, NodeConnection node, KvNamespace namespace) throws CliFailure {
-        Answer<Optional<EncodedBody>> answer =
-                Nodes.settled(address, node.kvTable(namespace)).join();
+    private static Facts table(Nodes nodes, HostPort address, KvNamespace namespace) throws CliFailure {
+        Answer<Optional<EncodedBody>> answer = nodes.ask(address, node -> node.kvTable(namespace));
         if (!answer.given()) {
             throw new CliFailure(
                     address + ": its items of namespace '" + namespace + "' cannot be read: " + answer.problem());
