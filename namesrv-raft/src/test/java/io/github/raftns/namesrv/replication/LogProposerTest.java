@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.EventKind;
@@ -23,6 +24,9 @@ import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Term;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -129,6 +133,20 @@ class LogProposerTest {
         assertThat(log).hasSize(2);
         log.get(1).getDone().run(new Status(1, "lost"));
         assertThat(election).isDone();
+    }
+
+    @Test
+    void tablesAndItemsWaitBehindTwoBatchesUntilAnotherWriteTakesThemAlong() {
+        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        Command table = new RegisterBroker(broker("b").with(topics).registration(), null, true, 0);
+        Command item = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v"));
+        LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
+
+        List.of(table, item, table, item).forEach(write -> withDefaults.propose(write, Origin.NONE));
+        assertThat(log).hasSize(2);
+
+        withDefaults.propose(new ChangePermission(new BrokerName("b"), true, 0), Origin.NONE);
+        assertThat(log).hasSize(5);
     }
 
     /** The leader's reads wait for all that is committed, and it counts as isolated if they take too long. */
