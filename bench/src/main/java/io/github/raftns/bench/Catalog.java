@@ -3,7 +3,7 @@ package io.github.raftns.bench;
 import static io.github.raftns.bench.report.Bound.NONE;
 import static io.github.raftns.bench.report.Bound.atMost;
 
-import io.github.raftns.bench.interfaces.Estate;
+import io.github.raftns.bench.interfaces.Deployment;
 import io.github.raftns.bench.interfaces.Interfaces;
 import io.github.raftns.bench.outage.Event;
 import io.github.raftns.bench.outage.FullRestart;
@@ -322,7 +322,7 @@ final class Catalog {
     }
 
     private void addInterfaces() {
-        Estate.all(shrink).forEach(estate -> add(new Interfaces(estate), "interfaces"));
+        Deployment.all(shrink).forEach(deployment -> add(new Interfaces(deployment), "interfaces"));
         lines.add(results -> results.entrySet().stream()
                 .filter(result -> result.getKey().startsWith(Interfaces.PREFIX))
                 .flatMap(result -> Stream.of(Figure.CALL_TIME, Figure.CALL_CPU)

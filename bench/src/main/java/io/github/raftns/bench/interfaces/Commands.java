@@ -52,12 +52,13 @@ final class Commands {
     }
 
     /** Writes the items as a stock server keeps them. */
-    static Path writeItems(Estate estate, Path file) throws IOException {
+    static Path writeItems(Deployment deployment, Path file) throws IOException {
         return Files.writeString(
                 file,
-                IntStream.range(0, estate.items())
+                IntStream.range(0, deployment.items())
                         .mapToObj(number -> "\"key-" + number + "\":\"broker-0:8\"")
-                        .collect(Collectors.joining(",", "{\"configTable\":{\"" + Estate.NAMESPACE + "\":{", "}}}")));
+                        .collect(Collectors.joining(
+                                ",", "{\"configTable\":{\"" + Deployment.NAMESPACE + "\":{", "}}}")));
     }
 
     void timeNs() throws InterruptedException {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Times everything that a user can ask of the servers. One side runs at a time, because the heaps are large. */
-public record Interfaces(Estate estate) implements Benchmark {
+public record Interfaces(Deployment deployment) implements Benchmark {
     public static final String PREFIX = "interfaces-";
 
     /** A watch of all topics fetches all routes. This many topics of all brokers together fit the heap. */
@@ -26,12 +26,12 @@ public record Interfaces(Estate estate) implements Benchmark {
 
     @Override
     public String name() {
-        return PREFIX + estate.name();
+        return PREFIX + deployment.name();
     }
 
     @Override
     public String title() {
-        return estate.name();
+        return deployment.name();
     }
 
     @Override
@@ -39,7 +39,7 @@ public record Interfaces(Estate estate) implements Benchmark {
         Path items = setup.launcher().installation().directory().resolve("kvConfig.json");
         Path backup = items.resolveSibling(name() + ".backup");
         try (BrokerPorts ports = new BrokerPorts()) {
-            Commands.writeItems(estate, items);
+            Commands.writeItems(deployment, items);
             Files.deleteIfExists(backup);
             Map<String, List<Figures>> stock = setup.withStock() ? timeStock(setup, ports, items) : Map.of();
             Map<String, Rounds> results = new LinkedHashMap<>();
@@ -56,8 +56,8 @@ public record Interfaces(Estate estate) implements Benchmark {
             throws InterruptedException {
         try (Server server = setup.launcher().stock(name(), Map.of("kvConfigPath", items.toString()));
                 Resources resources = new Resources()) {
-            List<EstateBroker> brokers = register(server, ports, resources);
-            Timings timings = new Timings(server, setup, () -> brokers.forEach(EstateBroker::queryDataVersion));
+            List<DeployedBroker> brokers = register(server, ports, resources);
+            Timings timings = new Timings(server, setup, () -> brokers.forEach(DeployedBroker::queryDataVersion));
             timeRequests(timings, server, brokers);
             new Commands(timings, setup.launcher(), server).timeMqAdmin();
             return timings.rounds();
@@ -69,33 +69,33 @@ public record Interfaces(Estate estate) implements Benchmark {
         Timings timings;
         try (Server server = setup.launcher().raftns(name(), Launcher.STOCK_HEAP);
                 Resources resources = new Resources()) {
-            List<EstateBroker> brokers = register(server, ports, resources);
-            timings = new Timings(server, setup, () -> brokers.forEach(EstateBroker::queryDataVersion));
+            List<DeployedBroker> brokers = register(server, ports, resources);
+            timings = new Timings(server, setup, () -> brokers.forEach(DeployedBroker::queryDataVersion));
             Commands commands = new Commands(timings, setup.launcher(), server);
             timings.once("ns import-kv", () -> commands.ns("import-kv", items.toString()));
             timeRequests(timings, server, brokers);
             NodeCalls calls = new NodeCalls(timings, server.servers().nodes().getLast());
             calls.timeHttp();
-            calls.timeClient(estate.brokers() * estate.topicsOf(0).count() <= WATCHED_QUEUES_MAX);
+            calls.timeClient(deployment.brokers() * deployment.topicsOf(0).count() <= WATCHED_QUEUES_MAX);
             commands.timeNs();
             timings.once("ns backup", () -> commands.ns("backup", backup.toString()));
-            timings.once("a node restarts", () -> server.restart(Estate.TOPIC));
+            timings.once("a node restarts", () -> server.restart(Deployment.TOPIC));
         }
         timings.once("a node starts from the backup", () -> restore(setup.launcher(), backup));
         return timings.rounds();
     }
 
-    private List<EstateBroker> register(Server server, BrokerPorts ports, Resources resources) {
-        List<EstateBroker> brokers = new ArrayList<>();
-        for (int number = 0; number < estate.brokers(); number++) {
+    private List<DeployedBroker> register(Server server, BrokerPorts ports, Resources resources) {
+        List<DeployedBroker> brokers = new ArrayList<>();
+        for (int number = 0; number < deployment.brokers(); number++) {
             brokers.add(resources.add(
-                    new EstateBroker(estate, number, ports.open(), server.addresses()), EstateBroker::close));
+                    new DeployedBroker(deployment, number, ports.open(), server.addresses()), DeployedBroker::close));
             brokers.getLast().start();
         }
         return brokers;
     }
 
-    private static void timeRequests(Timings timings, Server server, List<EstateBroker> brokers)
+    private static void timeRequests(Timings timings, Server server, List<DeployedBroker> brokers)
             throws InterruptedException {
         try (Connections servers = new Connections(server.addresses())) {
             StockRequests requests = new StockRequests(timings, servers, brokers);
@@ -108,7 +108,7 @@ public record Interfaces(Estate estate) implements Benchmark {
     private void restore(Launcher launcher, Path backup) throws InterruptedException {
         Map<String, String> settings = Map.of("raft.restoreFrom", backup.toString());
         try (Server restored = launcher.withSize(1).raftns(name() + "-restored", Launcher.STOCK_HEAP, settings)) {
-            Server.route(restored.addresses().getFirst(), Estate.TOPIC);
+            Server.route(restored.addresses().getFirst(), Deployment.TOPIC);
         }
     }
 }

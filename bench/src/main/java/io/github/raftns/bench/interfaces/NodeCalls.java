@@ -38,10 +38,10 @@ final class NodeCalls {
             "/api/kv",
             "/api/kv?search=7",
             "/api/problems",
-            "/api/explain?topic=" + Estate.TOPIC,
+            "/api/explain?topic=" + Deployment.TOPIC,
             "/api/explain?topic=unknown",
             "/api/events",
-            "/api/events?topic=" + Estate.TOPIC,
+            "/api/events?topic=" + Deployment.TOPIC,
             "/api/clients");
 
     private final Timings timings;
@@ -79,17 +79,17 @@ final class NodeCalls {
             NameServer calls = client.within(TIMEOUT);
             List<String> many =
                     IntStream.range(0, 10).mapToObj(number -> "all-" + number).toList();
-            timings.repeat("client: lookup", () -> calls.lookup(Estate.TOPIC));
+            timings.repeat("client: lookup", () -> calls.lookup(Deployment.TOPIC));
             timings.repeat(
                     "client: linearizable lookup",
-                    () -> calls.with(Freshness.linearizable()).lookup(Estate.TOPIC));
+                    () -> calls.with(Freshness.linearizable()).lookup(Deployment.TOPIC));
             timings.repeat("client: lookup of ten topics", () -> calls.lookup(many));
             timings.repeat("client: topics", calls::topics);
             timings.repeat("client: cluster info", calls::clusterInfo);
-            timings.repeat("client: an item", () -> calls.kv(Estate.NAMESPACE, "key-5"));
-            timings.repeat("client: all items", () -> calls.kv(Estate.NAMESPACE));
+            timings.repeat("client: an item", () -> calls.kv(Deployment.NAMESPACE, "key-5"));
+            timings.repeat("client: all items", () -> calls.kv(Deployment.NAMESPACE));
             timings.repeat(
-                    "client: put an item", () -> calls.putKv(Estate.NAMESPACE, "key-1", "v" + System.nanoTime()));
+                    "client: put an item", () -> calls.putKv(Deployment.NAMESPACE, "key-1", "v" + System.nanoTime()));
             timings.repeat("client: wipe and add the write permission", () -> {
                 calls.wipeWritePermission("broker-1");
                 calls.addWritePermission("broker-1");

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /** Times the requests that both kinds of server know. */
 final class StockRequests {
-    private static final Map<String, String> ROUTE = Map.of("topic", Estate.TOPIC);
-    private static final Map<String, String> ITEMS = Map.of("namespace", Estate.NAMESPACE);
+    private static final Map<String, String> ROUTE = Map.of("topic", Deployment.TOPIC);
+    private static final Map<String, String> ITEMS = Map.of("namespace", Deployment.NAMESPACE);
     private static final Map<String, String> BROKER = Map.of("brokerName", "broker-1");
     private static final byte[] QUEUES = """
             {"brokerDatas":[],"queueDatas":[
@@ -19,10 +19,10 @@ final class StockRequests {
 
     private final Timings timings;
     private final Connections servers;
-    private final List<EstateBroker> brokers;
+    private final List<DeployedBroker> brokers;
     private int number;
 
-    StockRequests(Timings timings, Connections servers, List<EstateBroker> brokers) {
+    StockRequests(Timings timings, Connections servers, List<DeployedBroker> brokers) {
         this.timings = timings;
         this.servers = servers;
         this.brokers = brokers;
@@ -34,7 +34,7 @@ final class StockRequests {
         read(
                 "route in a zone",
                 RequestCode.LOOKUP_ROUTE,
-                Map.of("topic", Estate.TOPIC, "__ZONE_MODE", "true", "__ZONE_NAME", "z1"));
+                Map.of("topic", Deployment.TOPIC, "__ZONE_MODE", "true", "__ZONE_NAME", "z1"));
         byte[] unknown = RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", "unknown"));
         timings.repeat("105 unknown topic", () -> servers.read(unknown, ResponseCode.TOPIC_NOT_EXIST));
         read("cluster info", RequestCode.CLUSTER_INFO, Map.of());
@@ -42,7 +42,7 @@ final class StockRequests {
         read("topics of a cluster", RequestCode.CLUSTER_TOPICS, Map.of("cluster", "C0"));
         read("system topics", RequestCode.SYSTEM_TOPICS, Map.of());
         read("unit topics", RequestCode.UNIT_TOPICS, Map.of());
-        read("an item", RequestCode.GET_KV, Map.of("namespace", Estate.NAMESPACE, "key", "key-5"));
+        read("an item", RequestCode.GET_KV, Map.of("namespace", Deployment.NAMESPACE, "key", "key-5"));
         read("all items", RequestCode.LIST_KV, ITEMS);
         read("member group", RequestCode.MEMBER_GROUP, Map.of("clusterName", "C0", "brokerName", "broker-2"));
         timings.repeat("322 data version", brokers.get(2)::queryDataVersion);
@@ -55,7 +55,7 @@ final class StockRequests {
     }
 
     void timeWrites() throws InterruptedException {
-        EstateBroker broker = brokers.get(3);
+        DeployedBroker broker = brokers.get(3);
         broker.prepareTable();
         timings.repeat("103 unchanged table", broker::register);
         timings.repeat("104 and 103 a broker restarts", () -> {
@@ -68,7 +68,7 @@ final class StockRequests {
         timings.repeatAfter(
                 "102 delete an item",
                 this::putItem,
-                () -> servers.write(RequestCode.DELETE_KV, Map.of("namespace", Estate.NAMESPACE, "key", "key-1")));
+                () -> servers.write(RequestCode.DELETE_KV, Map.of("namespace", Deployment.NAMESPACE, "key", "key-1")));
         timings.repeat("205 and 327 wipe and add the write permission", this::wipeAndAdd);
         timings.repeat("217 register a topic", 25, this::registerTopic);
         timings.repeatAfter(
@@ -100,7 +100,7 @@ final class StockRequests {
 
     private void putItem() {
         servers.write(
-                RequestCode.PUT_KV, Map.of("namespace", Estate.NAMESPACE, "key", "key-1", "value", "v" + ++number));
+                RequestCode.PUT_KV, Map.of("namespace", Deployment.NAMESPACE, "key", "key-1", "value", "v" + ++number));
     }
 
     private void wipeAndAdd() {

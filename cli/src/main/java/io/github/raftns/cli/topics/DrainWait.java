@@ -110,7 +110,7 @@ public final class DrainWait {
         Optional<Supplier<Duration>> timeLeft = options.waitMax().map(progress::countDown);
         Supplier<Boolean> isOver = () -> timeLeft.filter(left -> left.get().compareTo(Duration.ZERO) <= 0)
                 .isPresent();
-        readOtherBrokers(placement.orElseGet(() -> Placement.readAround(name, servers, progress)));
+        readOtherBrokers(placement.orElseGet(() -> Placement.readForBroker(name, servers, progress)));
         Count count = count();
         while (!count.isFinal() && !isOver.get()) {
             observer.accept(count);

@@ -88,7 +88,7 @@ public final class Placement {
     }
 
     /** Reads at least the routes of one broker name's topics, which is enough for questions about that name. */
-    public static Placement readAround(BrokerName name, NameServers servers, Progress progress) {
+    public static Placement readForBroker(BrokerName name, NameServers servers, Progress progress) {
         return read(servers, servers.topicsOf(name), progress);
     }
 

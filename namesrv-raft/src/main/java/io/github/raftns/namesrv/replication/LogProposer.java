@@ -115,9 +115,9 @@ final class LogProposer implements Proposer {
             window.enterFirst(counted, apply); // an election must not wait behind a flood of registrations
             return expireAfter(deadlineBehindReleased(), proposal);
         }
-        // A wave can cost a write one more round, so only those wait for one that come by the hundred.
-        boolean waitsForWave = bucketsOf(command) > 1 || command instanceof PutKv;
-        if (!window.enter(counted, !waitsForWave, apply)) {
+        // A batch can cost a write one more round, so only those wait for one that come by the hundred.
+        boolean waitsForBatch = bucketsOf(command) > 1 || command instanceof PutKv;
+        if (!window.enter(counted, !waitsForBatch, apply)) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);

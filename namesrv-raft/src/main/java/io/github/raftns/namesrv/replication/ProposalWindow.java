@@ -8,8 +8,8 @@ import java.util.Queue;
  * election waits behind them, and every ReadIndex waits until all committed entries are applied. Further proposals wait
  * here. Thread-safe; never blocks.
  *
- * <p>Proposals that wait together are released together, as a <em>wave</em> that shares its Raft round. JRaft holds at
- * most two waves of half the window each, so that the links stay busy and a second write does not wait for the first.
+ * <p>Proposals that wait together are released together, as a <em>batch</em> that shares its Raft round. JRaft holds at
+ * most two batches of half the window each, so that the links stay busy and a second write does not wait for the first.
  * While an urgent proposal waits, all are released as soon as they fit.
  *
  * <p>They are released strictly in arrival order. If a removal, fence or deletion overtook a registration, the
@@ -26,8 +26,8 @@ final class ProposalWindow {
     private long bytes; // of the released ones; guarded by this
     private boolean releasing; // guarded by this
     private int urgentWaiting; // guarded by this
-    private long openWaveBytes; // 0 unless a wave is being released; guarded by this
-    private int lastWave; // how many proposals it has; guarded by this
+    private long openBatchBytes; // 0 unless a batch is being released; guarded by this
+    private int lastBatch; // how many proposals it has; guarded by this
 
     private record Waiting(int bytes, boolean isUrgent, Runnable propose) {}
 
@@ -42,7 +42,7 @@ final class ProposalWindow {
 
     /**
      * @param commandBytes may exceed the command's length if it takes long to apply
-     * @param isUrgent whether it waits for no wave, and takes the waiting proposals along
+     * @param isUrgent whether it waits for no batch, and takes the waiting proposals along
      * @param propose runs in this or a later call on the window; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */
@@ -104,8 +104,8 @@ final class ProposalWindow {
             return null;
         }
         Waiting next = waiting.peek();
-        if (next == null || (bytes > 0 && bytes + next.bytes() > bytesMax) || !joinsOrBeginsWave(next)) {
-            openWaveBytes = 0;
+        if (next == null || (bytes > 0 && bytes + next.bytes() > bytesMax) || !joinsOrBeginsBatch(next)) {
+            openBatchBytes = 0;
             return null;
         }
         releasing = true;
@@ -114,14 +114,14 @@ final class ProposalWindow {
         return waiting.remove();
     }
 
-    private boolean joinsOrBeginsWave(Waiting next) {
-        boolean joins = openWaveBytes > 0 && (urgentWaiting > 0 || openWaveBytes + next.bytes() <= bytesMax / 2);
-        boolean holdsTwoWaves = proposals - waiting.size() > lastWave;
-        if (!joins && holdsTwoWaves && urgentWaiting == 0) {
+    private boolean joinsOrBeginsBatch(Waiting next) {
+        boolean joins = openBatchBytes > 0 && (urgentWaiting > 0 || openBatchBytes + next.bytes() <= bytesMax / 2);
+        boolean holdsTwoBatches = proposals - waiting.size() > lastBatch;
+        if (!joins && holdsTwoBatches && urgentWaiting == 0) {
             return false;
         }
-        openWaveBytes = (joins ? openWaveBytes : 0) + next.bytes();
-        lastWave = (joins ? lastWave : 0) + 1;
+        openBatchBytes = (joins ? openBatchBytes : 0) + next.bytes();
+        lastBatch = (joins ? lastBatch : 0) + 1;
         return true;
     }
 

@@ -30,7 +30,7 @@ class ProposalWindowTest {
     }
 
     @Test
-    void proposalsBehindTwoWavesAreReleasedTogether() {
+    void proposalsBehindTwoBatchesAreReleasedTogether() {
         ProposalWindow wide = new ProposalWindow(100, 100);
         List.of("a", "b", "c", "d").forEach(name -> wide.enter(1, false, () -> proposed.add(name)));
         assertThat(proposed).containsExactly("a", "b");
@@ -44,22 +44,22 @@ class ProposalWindowTest {
     }
 
     @Test
-    void aFloodSettlesAtTwoWavesOfHalfTheWindow() {
+    void aFloodSettlesAtTwoBatchesOfHalfTheWindow() {
         ProposalWindow wide = new ProposalWindow(100, 160);
         IntStream.range(0, 50).forEach(number -> wide.enter(10, false, () -> proposed.add("table")));
-        List<Integer> waves = new ArrayList<>();
+        List<Integer> batches = new ArrayList<>();
 
         while (wide.size() > 0) {
             int before = proposed.size();
             wide.leave(10);
-            waves.add(proposed.size() - before);
+            batches.add(proposed.size() - before);
         }
 
-        assertThat(waves).filteredOn(size -> size > 0).containsExactly(8, 8, 8, 8, 8, 8);
+        assertThat(batches).filteredOn(size -> size > 0).containsExactly(8, 8, 8, 8, 8, 8);
     }
 
     @Test
-    void anUrgentProposalTakesThoseBeforeItAlongAndWaitsForNoWave() {
+    void anUrgentProposalTakesThoseBeforeItAlongAndWaitsForNoBatch() {
         ProposalWindow wide = new ProposalWindow(100, 100);
         List.of("a", "b", "c").forEach(name -> wide.enter(1, false, () -> proposed.add(name)));
 

@@ -122,7 +122,7 @@ public final class DrainCommand implements Callable<Integer> {
                 .filter(other -> !other.equals(broker))
                 .sorted()
                 .toList();
-        return Placement.readAround(broker, servers, nodes.progress(ns));
+        return Placement.readForBroker(broker, servers, nodes.progress(ns));
     }
 
     private Placement withTopicsInUse(Placement placement, BrokerConnector brokers) {

@@ -12,18 +12,18 @@ import java.util.stream.Stream;
  * @param ofFour how many more each set of four brokers has
  * @param own how many more each broker has alone
  */
-public record Estate(String name, int brokers, int everywhere, int ofCluster, int ofFour, int own, int items) {
+public record Deployment(String name, int brokers, int everywhere, int ofCluster, int ofFour, int own, int items) {
     static final String TOPIC = "all-1";
     static final String NAMESPACE = "N";
     private static final int CLUSTER_SIZE = 25;
 
     /** @param shrink divides the sizes */
-    public static List<Estate> all(int shrink) {
+    public static List<Deployment> all(int shrink) {
         return List.of(
-                new Estate("small", 4, 200, 0, 0, 0, 10),
-                new Estate("large", 100, 2_000 / shrink, 2_500 / shrink, 320 / shrink, 0, 10_000 / shrink),
-                new Estate("unshared", 100, 10, 0, 0, 4_800 / shrink, 10_000 / shrink),
-                new Estate("tenfold", 100, 20_000 / shrink, 25_000 / shrink, 3_200 / shrink, 0, 100_000 / shrink));
+                new Deployment("small", 4, 200, 0, 0, 0, 10),
+                new Deployment("large", 100, 2_000 / shrink, 2_500 / shrink, 320 / shrink, 0, 10_000 / shrink),
+                new Deployment("unshared", 100, 10, 0, 0, 4_800 / shrink, 10_000 / shrink),
+                new Deployment("tenfold", 100, 20_000 / shrink, 25_000 / shrink, 3_200 / shrink, 0, 100_000 / shrink));
     }
 
     static String clusterOf(int broker) {

@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sends the requests of one master of an {@link Estate} to all servers. */
-final class EstateBroker implements AutoCloseable {
+/** Sends the requests of one master of a {@link Deployment} to all servers. */
+final class DeployedBroker implements AutoCloseable {
     private static final int QUEUES = 8;
     private static final String LEASE_MILLIS = "3600000";
 
@@ -27,15 +27,18 @@ final class EstateBroker implements AutoCloseable {
     private int changes;
     private byte[] next; // encoded before it is timed
 
-    EstateBroker(Estate estate, int number, HostPort address, List<HostPort> nameServers) {
+    DeployedBroker(Deployment deployment, int number, HostPort address, List<HostPort> nameServers) {
         servers = new Connections(nameServers);
         identity = Map.of(
-                "clusterName", Estate.clusterOf(number),
+                "clusterName", Deployment.clusterOf(number),
                 "brokerName", BrokerTable.name(number),
                 "brokerId", "0",
                 "brokerAddr", address.toString(),
                 "__ZONE_NAME", "z" + number % 2);
-        topics = TopicSet.of(estate.topicsOf(number).map(EstateBroker::reported).toList())
+        topics = TopicSet.of(deployment
+                        .topicsOf(number)
+                        .map(DeployedBroker::reported)
+                        .toList())
                 .over(TopicSet.of(reported(BrokerTable.name(number))));
     }
 
