@@ -54,6 +54,8 @@
                   <include>io.github.raftns:raftns-client</include>
                   <include>io.github.raftns:raftns-rpc</include>
                   <include>tools.jackson.core:jackson-core</include>
+                  <include>tools.jackson.core:jackson-databind</include>
+                  <include>com.fasterxml.jackson.core:jackson-annotations</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.netty:netty-buffer</include>
                   <include>io.netty:netty-codec-base</include>
@@ -118,6 +120,10 @@
                 <relocation>
                   <pattern>tools.jackson</pattern>
                   <shadedPattern>io.github.raftns.shaded.tools.jackson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson</pattern>
+                  <shadedPattern>io.github.raftns.shaded.com.fasterxml.jackson</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -35,7 +35,7 @@ final class LenientJson {
      * Turns off Jackson's cache of field names. In a registration they are tens of thousands of distinct topics, and
      * all peers would share the cache, so one peer could fill it with names whose hashes collide.
      */
-    private static JsonFactoryBuilder factory() {
+    static JsonFactoryBuilder factory() {
         return new JsonFactoryBuilder()
                 .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
                 .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
