@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -23,6 +19,11 @@ import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.testing.BlackHole;
+import io.github.raftns.namesrv.testing.LivenessSamples;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.HostPort;
@@ -177,27 +178,28 @@ class RaftReplicationIT {
                     .await(new ReadPolicy.AtLeast(1), TestRaftGroup.STABLE) // the index that the leader will report
                     .toCompletableFuture()
                     .join();
-            HeartbeatReport report = new HeartbeatReport(
+            HeartbeatReport report = LivenessSamples.report(
                     follower.member().id(),
-                    List.of(new HeartbeatReport.Contact(
+                    List.of(LivenessSamples.contact(
                             SampleCommands.registration("b").broker().key(), new Epoch(7), 120)),
-                    List.of(new HeartbeatReport.Disconnected(
-                            SampleCommands.registration("c").broker().key(), new Epoch(8), 3, 60_000, true)));
+                    List.of(LivenessSamples.disconnect(
+                            SampleCommands.registration("c").broker().key(), new Epoch(8), 3, 60_000)));
             HeartbeatReportResult reply = follower.replication()
                     .forwarder()
                     .report(leader.member(), report, TestRaftGroup.STABLE)
                     .toCompletableFuture()
                     .join();
 
-            assertThat(reply.accepted()).isTrue();
-            assertThat(reply.term()).isEqualTo(leader.watch().current().term());
-            assertThat(reply.leaderIndex()).isEqualTo(new LogIndex(1));
+            assertThat(reply.getAccepted()).isTrue();
+            assertThat(reply.getTerm())
+                    .isEqualTo(leader.watch().current().term().number());
+            assertThat(reply.getLeaderIndex()).isOne();
             assertThat(follower.replication().leaderContact().ageMillis()).isPresent();
         }
     }
 
     private static LivenessQuery inquiry(TestMember from, boolean dial) {
-        return new LivenessQuery(
+        return LivenessSamples.query(
                 from.member().id(),
                 new Term(3),
                 List.of(
@@ -207,7 +209,7 @@ class RaftReplicationIT {
     }
 
     private static LivenessQuery.Suspect suspect(String name, long epoch, boolean dial) {
-        return new LivenessQuery.Suspect(
+        return LivenessSamples.suspect(
                 SampleCommands.registration(name).broker().key(), new Epoch(epoch), dial);
     }
 

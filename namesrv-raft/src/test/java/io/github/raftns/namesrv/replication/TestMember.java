@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.replication.lifecycle.Hello;
@@ -25,6 +22,11 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.testing.LivenessSamples;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -158,11 +160,8 @@ public final class TestMember implements AutoCloseable, LeaderApi, LivenessQuery
     @Override
     public HeartbeatReportResult handleReport(HeartbeatReport report) {
         return watch.current().isLeader()
-                ? new HeartbeatReportResult(
-                        true,
-                        watch.current().term(),
-                        new LogIndex(report.contacts().size()))
-                : HeartbeatReportResult.NOT_ACCEPTED;
+                ? LivenessSamples.accepted(watch.current().term(), new LogIndex(report.getContactsCount()))
+                : LivenessMessages.NOT_ACCEPTED;
     }
 
     /** What was asked of this node so far. */
@@ -177,24 +176,23 @@ public final class TestMember implements AutoCloseable, LeaderApi, LivenessQuery
 
     /** Heard each suspect as many milliseconds ago as its epoch says; never, of epoch 1. */
     LivenessReply replyTo(LivenessQuery query) {
-        return new LivenessReply(
+        return LivenessSamples.reply(
                 member().id(),
-                query.suspects().stream()
-                        .map(suspect -> new LivenessReply.Observation(
-                                suspect.broker(),
-                                suspect.epoch(),
-                                suspect.epoch().index() == 1
+                query.getSuspectsList().stream()
+                        .map(suspect -> LivenessSamples.observation(
+                                suspect,
+                                suspect.getRegistration().getEpoch() == 1
                                         ? -1
-                                        : suspect.epoch().index(),
-                                query.suspects().size(),
-                                suspect.dial()))
+                                        : suspect.getRegistration().getEpoch(),
+                                query.getSuspectsCount(),
+                                suspect.getDial()))
                         .toList());
     }
 
     @Override
     public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
         queries.add(query);
-        boolean dialling = query.suspects().stream().anyMatch(LivenessQuery.Suspect::dial);
+        boolean dialling = query.getSuspectsList().stream().anyMatch(LivenessQuery.Suspect::getDial);
         CompletableFuture<Void> ready = dialling ? dials : CompletableFuture.completedFuture(null);
         return ready.thenApply(none -> replyTo(query));
     }

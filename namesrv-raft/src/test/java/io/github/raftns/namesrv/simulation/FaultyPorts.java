@@ -5,11 +5,8 @@ import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
@@ -25,6 +22,11 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.namesrv.testing.LivenessSamples;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -34,7 +36,6 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -202,11 +203,7 @@ public final class FaultyPorts {
 
     /** Returns the reply of a member that knows nothing of the brokers in the query. */
     private static LivenessReply nothing(Member member, LivenessQuery query) {
-        return new LivenessReply(
-                member.id(),
-                query.suspects().stream()
-                        .map(each -> new LivenessReply.Observation(each.broker(), each.epoch(), -1, 0, false))
-                        .toList());
+        return LivenessSamples.replyTo(query, member.id(), -1, 0, false);
     }
 
     /** Queries the members, but replaces each reply by one that knows nothing of the brokers. */
@@ -241,13 +238,13 @@ public final class FaultyPorts {
 
         @Override
         public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
-            return super.report(leader, new HeartbeatReport(report.from(), List.of(), report.disconnects()), timeout);
+            return super.report(leader, report.toBuilder().clearContacts().build(), timeout);
         }
     }
 
     /** Puts every broker that was ever heard into each report, as if it had been heard just now. */
     static final class EverYoung extends PassedOn {
-        private final Map<BrokerKey, HeartbeatReport.Contact> ever = new HashMap<>();
+        private final Map<BrokerKey, HeartbeatReport.Entry> ever = new HashMap<>();
 
         EverYoung(Forwarder real) {
             super(real);
@@ -255,12 +252,17 @@ public final class FaultyPorts {
 
         @Override
         public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
-            for (HeartbeatReport.Contact each : report.contacts()) {
-                ever.put(each.broker(), new HeartbeatReport.Contact(each.broker(), each.epoch(), 0));
+            for (HeartbeatReport.Entry each : report.getContactsList()) {
+                ever.put(
+                        LivenessMessages.brokerOf(each),
+                        each.toBuilder().setAgeMillis(0).build());
             }
             return super.report(
                     leader,
-                    new HeartbeatReport(report.from(), List.copyOf(ever.values()), report.disconnects()),
+                    report.toBuilder()
+                            .clearContacts()
+                            .addAllContacts(ever.values())
+                            .build(),
                     timeout);
         }
     }

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.brokerOf;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.epochOf;
+
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
@@ -11,6 +13,7 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -273,9 +276,10 @@ final class GroundTruth implements PeerTrafficListener {
 
     @Override
     public void asked(SimulatedNode leader, Member member, LivenessQuery query) {
-        query.suspects()
+        query.getSuspectsList().stream()
+                .map(LivenessQuery.Suspect::getRegistration)
                 .forEach(each ->
-                        asked.put(new Question(leader.number(), member, each.broker(), each.epoch()), world.now()));
+                        asked.put(new Question(leader.number(), member, brokerOf(each), epochOf(each)), world.now()));
     }
 
     /** When that leader last asked the member for the registration; a negative number when it never did. */

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
 
 /** Observes the messages that nodes send each other. */
 public interface PeerTrafficListener {

@@ -2,13 +2,14 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverCall;
 import java.time.Duration;
@@ -66,11 +67,11 @@ final class SimulatedForwarder implements Forwarder, FailoverPeers {
         return call(
                         leader,
                         timeout,
-                        HeartbeatReportResult.NOT_ACCEPTED,
+                        LivenessMessages.NOT_ACCEPTED,
                         node -> CompletableFuture.completedStage(
                                 node.leaderApi().handleReport(report)))
                 .whenComplete((reply, never) -> {
-                    if (reply.accepted() && time.isRunning()) {
+                    if (reply.getAccepted() && time.isRunning()) {
                         self.heardLeader();
                     }
                 });

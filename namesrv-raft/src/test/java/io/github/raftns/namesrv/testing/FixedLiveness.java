@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
 import io.github.raftns.namesrv.broker.liveness.RestartCheck;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 public final class FixedLiveness implements LeaderLiveness {
     @Override
     public HeartbeatReportResult handleReport(HeartbeatReport report) {
-        return new HeartbeatReportResult(true, new Term(1), new LogIndex(77));
+        return LivenessSamples.accepted(new Term(1), new LogIndex(77));
     }
 
     @Override

@@ -1,14 +1,16 @@
 package io.github.raftns.namesrv.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,18 +37,20 @@ public final class ScriptedForwarder implements Forwarder {
     }
 
     /** @param word to be completed by the test */
-    public record Reported(Member leader, HeartbeatReport signs, CompletableFuture<HeartbeatReportResult> word) {}
+    public record Reported(Member leader, HeartbeatReport signs, CompletableFuture<HeartbeatReportResult> word) {
+        /** Returns the report's disconnects, after asserting that all of them count. */
+        public List<HeartbeatReport.Entry> disconnects() {
+            assertThat(signs.getUncountedDisconnectsList()).isEmpty();
+            return signs.getDisconnectsList();
+        }
+    }
 
     /** @param word to be completed by the test */
     public record Inquired(
             Member member, LivenessQuery inquiry, Duration timeout, CompletableFuture<Optional<LivenessReply>> word) {
         /** Nobody was heard, nobody is connected, and nobody answers. */
         public LivenessReply nothingKnown() {
-            return new LivenessReply(
-                    member.id(),
-                    inquiry.suspects().stream()
-                            .map(each -> new LivenessReply.Observation(each.broker(), each.epoch(), -1, 0, false))
-                            .toList());
+            return LivenessSamples.replyTo(inquiry, member.id(), -1, 0, false);
         }
     }
 

@@ -1,13 +1,17 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.brokerOf;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.epochOf;
+
 import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -181,8 +185,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             next.accept(false);
             return;
         }
-        LivenessQuery query =
-                new LivenessQuery(ports.self(), term, List.of(LivenessQuery.Suspect.formerProcessOf(broker)));
+        LivenessQuery query = evictions.queryAbout(List.of(LivenessMessages.suspect(broker.key(), Epoch.NONE)
+                .setFormerProcessAt(broker.address().value())
+                .build()));
         FormerProcessQuery.start(ports.members().get(), member -> evictions.ask(member, query), owner, connected -> {
             if (connected) {
                 stopped.ifPresent(TrackedBroker::onStillConnected);
@@ -440,23 +445,27 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     @Override
     public void onReply(Member from, LivenessReply reply, long askedNanos) {
         long nowNanos = ports.clock().nanoTime();
-        for (LivenessReply.Observation each : reply.observations()) {
-            if (each.contactAgeMillis() >= 0) {
+        for (LivenessReply.Observation each : reply.getObservationsList()) {
+            BrokerKey broker = brokerOf(each.getRegistration());
+            Epoch epoch = epochOf(each.getRegistration());
+            if (each.hasContactAgeMillis()) {
+                long ageMillis = each.getContactAgeMillis();
+                long ageMaxMillis = each.hasContactAgeMaxMillis() ? each.getContactAgeMaxMillis() : ageMillis;
                 heartbeats.add(new LastContact(
-                        each.broker(),
-                        each.epoch(),
-                        nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),
-                        askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
+                        broker,
+                        epoch,
+                        nowNanos - TimeUnit.MILLISECONDS.toNanos(ageMillis),
+                        askedNanos - TimeUnit.MILLISECONDS.toNanos(ageMaxMillis),
                         from.id()));
             }
-            TrackedBroker state = brokers.get(each.broker(), each.epoch());
+            TrackedBroker state = brokers.get(broker, epoch);
             if (state != null) {
-                if (each.answers()) {
+                if (each.getAnswers()) {
                     state.onAnswer(brokers.sinceLeadership(askedNanos), brokers.now(), false);
                 }
                 // So soon after a kill, the member may not have read the close yet. Its channel is then not recorded,
                 // and the eviction is tried again.
-                if (each.channels() > 0 && !isRefusedWithinGrace(state)) {
+                if (each.getChannels() > 0 && !isRefusedWithinGrace(state)) {
                     state.onChannelReported(brokers.sinceLeadership(askedNanos));
                 }
             }

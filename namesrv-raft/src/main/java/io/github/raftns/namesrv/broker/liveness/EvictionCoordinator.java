@@ -1,9 +1,10 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.brokerOf;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.epochOf;
+
 import io.github.raftns.namesrv.metrics.Transition;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -11,6 +12,8 @@ import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Term;
 import java.time.Duration;
@@ -120,9 +123,8 @@ final class EvictionCoordinator {
             return;
         }
         due.forEach(each -> inFlight.put(each.broker(), each));
-        List<LivenessQuery.Suspect> suspects =
-                due.stream().map(PendingEviction::suspect).toList();
-        LivenessQuery query = new LivenessQuery(ports.self(), term, suspects);
+        LivenessQuery query =
+                queryAbout(due.stream().map(PendingEviction::suspect).toList());
         List<Member> members = ports.members().get();
         QueryRound round = new QueryRound(due, members.size());
         for (Member member : members) {
@@ -132,6 +134,14 @@ final class EvictionCoordinator {
                     owner,
                     reply -> round.onReply(member, reply));
         }
+    }
+
+    LivenessQuery queryAbout(List<LivenessQuery.Suspect> suspects) {
+        return LivenessQuery.newBuilder()
+                .setFrom(ports.self().value())
+                .setTerm(term.number())
+                .addAllSuspects(suspects)
+                .build();
     }
 
     /** The leader queries itself too: it may have channels that it has not probed yet. */
@@ -264,11 +274,13 @@ final class EvictionCoordinator {
             }
             reply.ifPresent(given -> listener.onReply(member, given, askedNanos));
             Map<BrokerKey, LivenessReply.Observation> observations = new HashMap<>();
-            reply.ifPresent(given -> given.observations().forEach(each -> observations.put(each.broker(), each)));
+            reply.ifPresent(given -> given.getObservationsList()
+                    .forEach(each -> observations.put(brokerOf(each.getRegistration()), each)));
             for (PendingEviction each : pending) {
                 LivenessReply.Observation observation = observations.get(each.broker());
                 if (observation != null
-                        && observation.epoch().equals(each.registered().epoch())) {
+                        && epochOf(observation.getRegistration())
+                                .equals(each.registered().epoch())) {
                     each.add(observation);
                 } else {
                     each.onReplyMissing(member.id());

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -43,8 +43,8 @@ final class FormerProcessQuery {
             return;
         }
         boolean connected = reply.stream()
-                .flatMap(given -> given.observations().stream())
-                .anyMatch(LivenessReply.Observation::answers);
+                .flatMap(given -> given.getObservationsList().stream())
+                .anyMatch(LivenessReply.Observation::getAnswers);
         awaited = connected ? 0 : awaited - 1;
         if (awaited == 0) {
             next.accept(connected);

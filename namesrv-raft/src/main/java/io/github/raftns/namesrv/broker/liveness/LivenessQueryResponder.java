@@ -1,10 +1,15 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.brokerOf;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.epochOf;
+
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -40,37 +45,41 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     @Override
     public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
         Map<LivenessQuery.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
-        for (LivenessQuery.Suspect suspect : query.suspects()) {
+        for (LivenessQuery.Suspect suspect : query.getSuspectsList()) {
             probe(suspect).ifPresent(answer -> answers.put(suspect, answer.toCompletableFuture()));
         }
         // Build all observations when the last probe has ended, or the ages in the earlier ones would be out of date.
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
-                .thenApply(all -> new LivenessReply(
-                        ports.self(),
-                        answers.entrySet().stream()
+                .thenApply(all -> LivenessReply.newBuilder()
+                        .setFrom(ports.self().value())
+                        .addAllObservations(answers.entrySet().stream()
                                 .flatMap(each -> observation(
                                         each.getKey(), each.getValue().join())
                                         .stream())
-                                .toList()));
+                                .toList())
+                        .build());
     }
 
     /** Returns empty if this node cannot tell, because it has not applied the registration or has removed it. */
     private Optional<CompletionStage<ProbeResult>> probe(LivenessQuery.Suspect suspect) {
-        if (suspect.formerProcessAt() != null && suspect.epoch().equals(Epoch.NONE)) {
-            return Optional.of(channels.askProcess(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
-                    .thenApply(LivenessQueryResponder::answerOrSilence));
+        BrokerKey broker = brokerOf(suspect.getRegistration());
+        Epoch epoch = epochOf(suspect.getRegistration());
+        if (suspect.hasFormerProcessAt() && epoch.equals(Epoch.NONE)) {
+            return Optional.of(
+                    channels.askProcess(broker, new BrokerAddress(suspect.getFormerProcessAt()), probeTimeout)
+                            .thenApply(LivenessQueryResponder::answerOrSilence));
         }
-        heartbeats.suspect(suspect.broker(), suspect.epoch(), ports.clock().nanoTime());
-        if (suspect.formerProcessAt() != null) {
-            return Optional.of(channels.ask(suspect.broker(), suspect.epoch(), probeTimeout)
-                    .thenApply(LivenessQueryResponder::answerOrSilence));
+        heartbeats.suspect(broker, epoch, ports.clock().nanoTime());
+        if (suspect.hasFormerProcessAt()) {
+            return Optional.of(
+                    channels.ask(broker, epoch, probeTimeout).thenApply(LivenessQueryResponder::answerOrSilence));
         }
-        if (!suspect.dial()) {
+        if (!suspect.getDial()) {
             return Optional.of(CompletableFuture.completedStage(ProbeResult.SILENT));
         }
         return ports.directory()
-                .find(suspect.broker())
-                .filter(found -> found.epoch().equals(suspect.epoch()))
+                .find(broker)
+                .filter(found -> found.epoch().equals(epoch))
                 .map(this::probeOnAllPaths);
     }
 
@@ -107,18 +116,22 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
      * lagged and may have missed the answer.
      */
     private Optional<LivenessReply.Observation> observation(LivenessQuery.Suspect suspect, ProbeResult asked) {
-        int open = channels.open(suspect.broker(), suspect.epoch());
+        BrokerKey broker = brokerOf(suspect.getRegistration());
+        Epoch epoch = epochOf(suspect.getRegistration());
+        int open = channels.open(broker, epoch);
         if (asked == ProbeResult.INCONCLUSIVE && open == 0) {
             return Optional.empty();
         }
         long now = ports.clock().nanoTime();
-        Optional<LastContact> heard = heartbeats.latest(suspect.broker(), suspect.epoch());
-        return Optional.of(new LivenessReply.Observation(
-                suspect.broker(),
-                suspect.epoch(),
-                heard.map(contact -> contact.ageMillis(now)).orElse(-1L),
-                heard.map(contact -> contact.maxAgeMillis(now)).orElse(-1L),
-                open,
-                asked.isAnswer()));
+        LivenessReply.Observation.Builder observation = LivenessReply.Observation.newBuilder()
+                .setRegistration(suspect.getRegistration())
+                .setChannels(open)
+                .setAnswers(asked.isAnswer());
+        heartbeats
+                .latest(broker, epoch)
+                .ifPresent(contact -> observation
+                        .setContactAgeMillis(contact.ageMillis(now))
+                        .setContactAgeMaxMillis(contact.maxAgeMillis(now)));
+        return Optional.of(observation.build());
     }
 }

@@ -1,18 +1,18 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.brokerOf;
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.epochOf;
+
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.LastRequest;
 import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
 import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.CloseKind;
@@ -23,6 +23,10 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -273,36 +277,40 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     public HeartbeatReportResult handleReport(HeartbeatReport report) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
-            return HeartbeatReportResult.NOT_ACCEPTED;
+            return LivenessMessages.NOT_ACCEPTED;
         }
         long now = ports.clock().nanoTime();
         if (pauses.nanosSincePause(now) < limits.tick().toNanos()) {
             // The report may have waited through the pause, so its heartbeats would seem too new. The sender retries.
-            return HeartbeatReportResult.NOT_ACCEPTED;
+            return LivenessMessages.NOT_ACCEPTED;
         }
-        heartbeats.reportedBy(report.from(), now);
-        for (HeartbeatReport.Contact heard : report.contacts()) {
+        NodeId from = new NodeId(report.getFrom());
+        heartbeats.reportedBy(from, now);
+        for (HeartbeatReport.Entry heard : report.getContactsList()) {
             recordDelayedContact(
-                    heard.broker(),
-                    heard.epoch(),
-                    before(now, heard.ageMillis()),
+                    brokerOf(heard),
+                    epochOf(heard),
+                    before(now, heard.getAgeMillis()),
                     limits.reportTimeout().toNanos(),
-                    report.from());
+                    from);
         }
-        if (!report.disconnects().isEmpty()) {
-            report.disconnects()
-                    .forEach(each -> reportedDisconnects.add(new ReportedDisconnect(
-                            leadership.term(),
-                            new Disconnect(
-                                    each.broker(),
-                                    each.epoch(),
-                                    before(now, each.ageMillis()),
-                                    Duration.ofMillis(each.periodMillis()),
-                                    each.counts()))));
+        report.getDisconnectsList().forEach(each -> queueDisconnect(each, true, leadership.term(), now));
+        report.getUncountedDisconnectsList().forEach(each -> queueDisconnect(each, false, leadership.term(), now));
+        if (report.getDisconnectsCount() + report.getUncountedDisconnectsCount() > 0) {
             scheduleDisconnectFlush();
         }
-        return new HeartbeatReportResult(
-                true, leadership.term(), ports.directory().at());
+        return HeartbeatReportResult.newBuilder()
+                .setAccepted(true)
+                .setTerm(leadership.term().number())
+                .setLeaderIndex(ports.directory().at().value())
+                .build();
+    }
+
+    private void queueDisconnect(HeartbeatReport.Entry entry, boolean counts, Term term, long nowNanos) {
+        long atNanos = before(nowNanos, entry.getAgeMillis());
+        Duration period = Duration.ofMillis(entry.getPeriodMillis());
+        reportedDisconnects.add(
+                new ReportedDisconnect(term, new Disconnect(brokerOf(entry), epochOf(entry), atNanos, period, counts)));
     }
 
     private static long before(long nowNanos, long ageMillis) {
@@ -494,51 +502,59 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         long now = ports.clock().nanoTime();
         List<Disconnect> gone = heartbeats.unreported(term);
-        List<HeartbeatReport.Disconnected> disconnected = gone.stream()
-                .map(each -> new HeartbeatReport.Disconnected(
-                        each.broker(),
-                        each.epoch(),
-                        TimeUnit.NANOSECONDS.toMillis(now - each.atNanos()),
-                        each.period().toMillis(),
-                        each.counts()))
-                .toList();
         List<LastContact> drained = heartbeats.drain();
         drained.forEach(contact -> reachability.onContact(contact, false, now));
-        List<HeartbeatReport.Contact> heard = drained.stream()
-                .map(contact -> new HeartbeatReport.Contact(contact.broker(), contact.epoch(), contact.ageMillis(now)))
-                .toList();
         boolean handedOver = false;
         try {
             ports.forwarder()
-                    .report(leader, new HeartbeatReport(ports.self(), heard, disconnected), limits.reportTimeout())
+                    .report(leader, reportOf(drained, gone, now), limits.reportTimeout())
                     .whenComplete((reply, fault) -> {
                         if (fault != null) {
                             LOG.error(
                                     "sending a heartbeat report failed with an unexpected exception; it will be sent again",
                                     fault);
                         }
-                        reported(drained, gone, term, fault == null ? reply : HeartbeatReportResult.NOT_ACCEPTED);
+                        reported(drained, gone, term, fault == null ? reply : LivenessMessages.NOT_ACCEPTED);
                     });
             handedOver = true;
         } finally {
             if (!handedOver) {
                 // Otherwise this node would never report again.
-                reported(drained, gone, term, HeartbeatReportResult.NOT_ACCEPTED);
+                reported(drained, gone, term, LivenessMessages.NOT_ACCEPTED);
             }
         }
     }
 
+    private HeartbeatReport reportOf(List<LastContact> contacts, List<Disconnect> disconnects, long nowNanos) {
+        HeartbeatReport.Builder report =
+                HeartbeatReport.newBuilder().setFrom(ports.self().value());
+        for (LastContact each : contacts) {
+            report.addContacts(LivenessMessages.entry(each.broker(), each.epoch(), each.ageMillis(nowNanos)));
+        }
+        for (Disconnect each : disconnects) {
+            long ageMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - each.atNanos());
+            HeartbeatReport.Entry.Builder entry = LivenessMessages.entry(each.broker(), each.epoch(), ageMillis)
+                    .setPeriodMillis(each.period().toMillis());
+            if (each.counts()) {
+                report.addDisconnects(entry);
+            } else {
+                report.addUncountedDisconnects(entry);
+            }
+        }
+        return report.build();
+    }
+
     /** @param term the term that this node follows; a deposed leader may still respond with an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
-        if (reply.accepted()) {
-            heartbeats.onReported(gone, reply.term());
+        if (reply.getAccepted()) {
+            heartbeats.onReported(gone, new Term(reply.getTerm()));
         } else {
             drained.forEach(heartbeats::add);
             ports.metrics().reportFailed();
         }
         reporting.set(false);
-        if (reply.accepted()
-                && reply.term().compareTo(term) >= 0
+        if (reply.getAccepted()
+                && reply.getTerm() >= term.number()
                 && !heartbeats.unreported(term).isEmpty()) {
             scheduleDisconnectFlush(); // more disconnects occurred while this report was in flight
         }

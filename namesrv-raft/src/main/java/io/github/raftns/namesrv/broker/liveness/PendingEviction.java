@@ -1,8 +1,9 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,10 @@ final class PendingEviction {
 
     /** What the members are asked. They probe only the channels if another process may answer at the address. */
     LivenessQuery.Suspect suspect() {
+        LivenessQuery.Suspect.Builder suspect = LivenessMessages.suspect(broker(), registered.epoch());
         return cause.needsProbe() && addressInDoubt
-                ? new LivenessQuery.Suspect(broker(), registered.epoch(), false, registered.address())
-                : new LivenessQuery.Suspect(broker(), registered.epoch(), cause.needsProbe());
+                ? suspect.setFormerProcessAt(registered.address().value()).build()
+                : suspect.setDial(cause.needsProbe()).build();
     }
 
     BrokerKey broker() {
@@ -54,9 +56,9 @@ final class PendingEviction {
     }
 
     void add(LivenessReply.Observation observation) {
-        connected |= observation.channels() > 0;
-        answers |= observation.answers();
-        heard |= observation.contactAgeMillis() >= 0;
+        connected |= observation.getChannels() > 0;
+        answers |= observation.getAnswers();
+        heard |= observation.hasContactAgeMillis();
     }
 
     /** The member did not reply, or its reply left this broker out. */

@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.replication.leadership;
 
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
 import java.util.concurrent.CompletionStage;
 
 /**

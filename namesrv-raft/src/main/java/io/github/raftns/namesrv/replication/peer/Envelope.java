@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import java.io.Serializable;
 
 /**
@@ -28,5 +30,14 @@ abstract class Envelope implements Serializable {
     boolean attach(byte[] received) {
         content = received;
         return received.length == contentBytes;
+    }
+
+    /** @throws IllegalArgumentException when the content is not a message of this type */
+    final <M> M parse(Parser<M> parser) {
+        try {
+            return parser.parseFrom(content());
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new IllegalArgumentException("the message is not readable: " + unreadable.getMessage(), unreadable);
+        }
     }
 }

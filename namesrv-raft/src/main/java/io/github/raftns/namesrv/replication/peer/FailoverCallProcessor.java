@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverCall;
 import java.util.Optional;
@@ -22,15 +20,7 @@ final class FailoverCallProcessor extends PeerProcessor<FailoverCallRequest> {
     CompletionStage<byte[]> answer(FailoverCallRequest request) {
         return addressee(request, runtime)
                 .failover()
-                .answer(parse(FailoverCall.parser(), request.content()))
+                .answer(request.parse(FailoverCall.parser()))
                 .thenApply(FailoverAnswer::toByteArray);
-    }
-
-    static <M> M parse(Parser<M> parser, byte[] content) {
-        try {
-            return parser.parseFrom(content);
-        } catch (InvalidProtocolBufferException unreadable) {
-            throw new IllegalArgumentException("the message is not readable: " + unreadable.getMessage(), unreadable);
-        }
     }
 }

@@ -1,7 +1,8 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,8 +22,8 @@ final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportReques
     @Override
     CompletionStage<byte[]> answer(HeartbeatReportRequest request) {
         RuntimeHandlers handlers = addressee(request, runtime);
-        HeartbeatReportResult result =
-                handlers.leaderApi().handleReport(HeartbeatReportCodec.decodeReport(request.content()));
-        return CompletableFuture.completedStage(result).thenApply(HeartbeatReportCodec::encode);
+        HeartbeatReport report = LivenessMessages.validated(request.parse(HeartbeatReport.parser()));
+        return CompletableFuture.completedStage(
+                handlers.leaderApi().handleReport(report).toByteArray());
     }
 }

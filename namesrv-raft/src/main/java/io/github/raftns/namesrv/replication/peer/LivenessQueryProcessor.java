@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -21,8 +24,7 @@ final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
     @Override
     CompletionStage<byte[]> answer(LivenessQueryRequest request) {
         RuntimeHandlers handlers = addressee(request, runtime);
-        return handlers.queries()
-                .handleQuery(LivenessQueryCodec.decodeQuery(request.content()))
-                .thenApply(LivenessQueryCodec::encode);
+        LivenessQuery query = LivenessMessages.validated(request.parse(LivenessQuery.parser()));
+        return handlers.queries().handleQuery(query).thenApply(LivenessReply::toByteArray);
     }
 }

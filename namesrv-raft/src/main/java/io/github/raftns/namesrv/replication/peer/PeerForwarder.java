@@ -4,10 +4,7 @@ import com.alipay.remoting.rpc.exception.InvokeServerBusyException;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
@@ -15,6 +12,11 @@ import io.github.raftns.namesrv.state.codec.OutcomeCodec;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverCall;
 import java.nio.ByteBuffer;
@@ -81,17 +83,14 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     @Override
     public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
         long sent = contact.now();
-        return sender.call(
-                        leader.raft(),
-                        new HeartbeatReportRequest(historyId, HeartbeatReportCodec.encode(report)),
-                        timeout)
+        return sender.call(leader.raft(), new HeartbeatReportRequest(historyId, report.toByteArray()), timeout)
                 .thenApplyAsync(
                         reply -> {
-                            HeartbeatReportResult result = reply.flatMap(given ->
-                                            read(given, HeartbeatReportReply.class, HeartbeatReportCodec::decodeReply))
-                                    .orElse(HeartbeatReportResult.NOT_ACCEPTED);
-                            if (result.accepted()) {
-                                contact.accepted(sent, result.leaderIndex());
+                            HeartbeatReportResult result = reply.flatMap(
+                                            given -> read(given, HeartbeatReportReply.class, PeerForwarder::resultIn))
+                                    .orElse(LivenessMessages.NOT_ACCEPTED);
+                            if (result.getAccepted()) {
+                                contact.accepted(sent, new LogIndex(result.getLeaderIndex()));
                             }
                             return result;
                         },
@@ -100,11 +99,10 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
 
     @Override
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
-        return sender.call(
-                        member.raft(), new LivenessQueryRequest(historyId, LivenessQueryCodec.encode(query)), timeout)
+        return sender.call(member.raft(), new LivenessQueryRequest(historyId, query.toByteArray()), timeout)
                 .thenApplyAsync(
                         reply -> reply.flatMap(
-                                given -> read(given, LivenessQueryReply.class, content -> replyOf(member, content))),
+                                given -> read(given, LivenessQueryReply.class, envelope -> replyIn(envelope, member))),
                         completion);
     }
 
@@ -112,21 +110,19 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     public CompletionStage<Optional<FailoverAnswer>> callFailover(Member member, FailoverCall call, Duration timeout) {
         FailoverCallRequest request = new FailoverCallRequest(historyId, call.toByteArray());
         return sender.call(member.raft(), request, timeout)
-                .thenApply(reply -> reply.flatMap(given -> read(
-                        given,
-                        FailoverCallReply.class,
-                        content -> FailoverCallProcessor.parse(FailoverAnswer.parser(), content))));
+                .thenApply(reply -> reply.flatMap(given ->
+                        read(given, FailoverCallReply.class, envelope -> envelope.parse(FailoverAnswer.parser()))));
     }
 
-    private static LivenessReply replyOf(Member member, byte[] content) {
-        LivenessReply reply = LivenessQueryCodec.decodeReply(content);
-        if (!reply.from().equals(member.id())) {
-            throw new IllegalArgumentException("the reply is from " + reply.from() + ", not from " + member.id());
-        }
-        return reply;
+    private static HeartbeatReportResult resultIn(PeerReply envelope) {
+        return LivenessMessages.validated(envelope.parse(HeartbeatReportResult.parser()));
     }
 
-    private static <T> Optional<T> read(Object given, Class<? extends PeerReply> kind, Function<byte[], T> decoder) {
+    private static LivenessReply replyIn(PeerReply envelope, Member asked) {
+        return LivenessMessages.validated(envelope.parse(LivenessReply.parser()), asked.id());
+    }
+
+    private static <T> Optional<T> read(Object given, Class<? extends PeerReply> kind, Function<PeerReply, T> decoder) {
         if (!kind.isInstance(given) || !kind.cast(given).isWhole()) {
             return Optional.empty();
         }
@@ -136,7 +132,7 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
             return Optional.empty();
         }
         try {
-            return Optional.of(decoder.apply(reply.content()));
+            return Optional.of(decoder.apply(reply));
         } catch (IllegalArgumentException broken) {
             LOG.warn("{} is malformed", kind.getSimpleName(), broken);
             return Optional.empty();

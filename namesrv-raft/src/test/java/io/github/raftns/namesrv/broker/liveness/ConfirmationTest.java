@@ -3,14 +3,15 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -240,8 +241,8 @@ class ConfirmationTest {
                 .join();
 
         assertThat(said)
-                .isEqualTo(new LivenessReply(
-                        Nodes.N1.id(), List.of(new LivenessReply.Observation(a, epoch, 700, 2, true))));
+                .isEqualTo(LivenessSamples.reply(
+                        Nodes.N1.id(), List.of(LivenessSamples.observation(a, epoch, 700, 2, true))));
     }
 
     @Test
@@ -272,10 +273,10 @@ class ConfirmationTest {
                 .toCompletableFuture()
                 .join();
 
-        assertThat(said.observations()).isEmpty();
+        assertThat(said.getObservationsList()).isEmpty();
     }
 
     private LivenessQuery query(Epoch epoch, boolean dial) {
-        return new LivenessQuery(Nodes.N2.id(), world.log.term(), List.of(new LivenessQuery.Suspect(a, epoch, dial)));
+        return LivenessSamples.query(Nodes.N2.id(), world.log.term(), List.of(LivenessSamples.suspect(a, epoch, dial)));
     }
 }

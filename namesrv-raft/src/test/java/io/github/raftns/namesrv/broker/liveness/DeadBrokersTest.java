@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
@@ -235,7 +235,7 @@ class DeadBrokersTest {
         CompletionStage<Boolean> gone =
                 world.service.removeIfDead(LivenessWorld.of("a").identity().key(), epoch);
         for (int tick = 0; tick < 3; tick++) {
-            world.service.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of()));
+            world.service.handleReport(LivenessSamples.report(Nodes.N2.id(), List.of(), List.of()));
             world.passAnswering(500);
         }
 

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -241,8 +242,8 @@ class DisconnectTest {
         world.pass(0);
 
         assertThat(world.forwarder.reported()).hasSize(before + 1);
-        assertThat(world.forwarder.reported().get(before).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true));
+        assertThat(world.forwarder.reported().get(before).disconnects())
+                .containsExactly(LivenessSamples.disconnect(a, epoch, 0, 0));
     }
 
     @Test
@@ -255,13 +256,13 @@ class DisconnectTest {
         world.pass(0);
         fail(1);
         world.pass(2_500);
-        assertThat(world.forwarder.reported().get(2).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500, 0, true));
+        assertThat(world.forwarder.reported().get(2).disconnects())
+                .containsExactly(LivenessSamples.disconnect(a, epoch, 500, 0));
 
         world.forwarder.reported().get(2).word().complete(accepted());
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(3).signs().disconnects()).isEmpty();
+        assertThat(world.forwarder.reported().get(3).disconnects()).isEmpty();
     }
 
     @Test
@@ -277,10 +278,10 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().disconnects())
+        assertThat(world.forwarder.reported().get(before).disconnects())
                 .singleElement()
-                .satisfies(each -> assertThat(each.epoch()).isEqualTo(epoch))
-                .satisfies(each -> assertThat(each.ageMillis()).isBetween(3_000L, 3_500L));
+                .satisfies(each -> assertThat(each.getEpoch()).isEqualTo(epoch.index()))
+                .satisfies(each -> assertThat(each.getAgeMillis()).isBetween(3_000L, 3_500L));
     }
 
     @Test
@@ -296,7 +297,7 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().disconnects()).hasSize(1);
+        assertThat(world.forwarder.reported().get(before).disconnects()).hasSize(1);
     }
 
     @Test
@@ -359,7 +360,7 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
+        assertThat(world.forwarder.reported().get(before).disconnects()).isEmpty();
     }
 
     @Test
@@ -370,8 +371,8 @@ class DisconnectTest {
         world.log.nextTerm();
         world.leads();
 
-        world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true))));
+        world.service.handleReport(
+                LivenessSamples.report(Nodes.N2.id(), List.of(), List.of(LivenessSamples.disconnect(a, epoch, 0, 0))));
         world.pass(3_500);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -403,7 +404,7 @@ class DisconnectTest {
         world.forwarder.reported().get(0).word().complete(accepted());
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(1).signs().disconnects()).isEmpty();
+        assertThat(world.forwarder.reported().get(1).disconnects()).isEmpty();
     }
 
     @Test
@@ -412,8 +413,8 @@ class DisconnectTest {
         world.service.closed(1, CloseKind.IGNORED); // the broker's channel to this node closed earlier
         world.behaves("a", ProbeResult.REFUSED);
 
-        world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true))));
+        world.service.handleReport(
+                LivenessSamples.report(Nodes.N2.id(), List.of(), List.of(LivenessSamples.disconnect(a, epoch, 0, 0))));
         world.pass(3_000);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -435,8 +436,8 @@ class DisconnectTest {
     @Test
     void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
         Epoch next = new Epoch(world.log.views().view().at().index().value() + 1);
-        world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0, 0, true))));
+        world.service.handleReport(
+                LivenessSamples.report(Nodes.N2.id(), List.of(), List.of(LivenessSamples.disconnect(a, next, 0, 0))));
         world.pass(1_000);
 
         assertThat(world.registered("a")).isEqualTo(next);
@@ -509,11 +510,11 @@ class DisconnectTest {
         }
         world.pass(11_000);
         assertThat(world.forwarder.inquired())
-                .extracting(asked -> asked.inquiry().suspects().size())
+                .extracting(asked -> asked.inquiry().getSuspectsCount())
                 .allMatch(size -> size <= 256);
         assertThat(world.forwarder.inquired().stream()
                         .filter(asked -> asked.member().equals(Nodes.N2))
-                        .mapToInt(asked -> asked.inquiry().suspects().size())
+                        .mapToInt(asked -> asked.inquiry().getSuspectsCount())
                         .sum())
                 .isEqualTo(256);
 
@@ -553,7 +554,7 @@ class DisconnectTest {
     }
 
     private HeartbeatReportResult accepted() {
-        return new HeartbeatReportResult(true, world.log.term(), new LogIndex(1));
+        return LivenessSamples.accepted(world.log.term(), new LogIndex(1));
     }
 
     private void reportsAreAccepted(long millis) {
@@ -565,6 +566,6 @@ class DisconnectTest {
     }
 
     private void fail(int report) {
-        world.forwarder.reported().get(report).word().complete(HeartbeatReportResult.NOT_ACCEPTED);
+        world.forwarder.reported().get(report).word().complete(LivenessMessages.NOT_ACCEPTED);
     }
 }

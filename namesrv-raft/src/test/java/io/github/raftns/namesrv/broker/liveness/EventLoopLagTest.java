@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.concurrent.CompletableFuture;
@@ -157,7 +157,7 @@ class EventLoopLagTest {
         world.lag.fallBehind();
         line = ChannelProbe.Result.SILENT;
 
-        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> statement.channels() == 1);
+        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> statement.getChannels() == 1);
     }
 
     @Test
@@ -165,13 +165,13 @@ class EventLoopLagTest {
         Epoch epoch = world.proven("a");
         world.follows();
         world.lag.fallBehind();
-        assertThat(world.observe("a", epoch)).singleElement().matches(LivenessReply.Observation::answers);
+        assertThat(world.observe("a", epoch)).singleElement().matches(LivenessReply.Observation::getAnswers);
 
         world.behaves("a", ProbeResult.SILENT);
         assertThat(world.observe("a", epoch)).isEmpty();
 
         world.lag.catchUp();
-        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> !statement.answers());
+        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> !statement.getAnswers());
     }
 
     private void connect(Epoch epoch) {

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
@@ -135,9 +135,9 @@ class FenceTest {
         opened("a", epoch);
         world.pass(500);
 
-        assertThat(observation(epoch).answers()).isTrue();
+        assertThat(observation(epoch).getAnswers()).isTrue();
         line = ChannelProbe.Result.SILENT;
-        assertThat(observation(epoch).answers()).isFalse();
+        assertThat(observation(epoch).getAnswers()).isFalse();
     }
 
     private LivenessReply.Observation observation(Epoch epoch) {
@@ -202,9 +202,9 @@ class FenceTest {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         for (int i = 0; i < 10; i++) {
-            world.service.handleReport(new HeartbeatReport(
+            world.service.handleReport(LivenessSamples.report(
                     Nodes.N2.id(),
-                    List.of(new HeartbeatReport.Contact(
+                    List.of(LivenessSamples.contact(
                             LivenessWorld.of("a").identity().key(), epoch, 400)),
                     List.of()));
             world.pass(5_000);
@@ -223,7 +223,8 @@ class FenceTest {
 
         assertThat(world.forwarder.inquired())
                 .isNotEmpty()
-                .allSatisfy(asked -> assertThat(asked.inquiry().suspects()).allMatch(LivenessQuery.Suspect::dial));
+                .allSatisfy(asked ->
+                        assertThat(asked.inquiry().getSuspectsList()).allMatch(LivenessQuery.Suspect::getDial));
         assertThat(world.livenessCommands()).isEmpty();
     }
 
@@ -482,9 +483,9 @@ class FenceTest {
         world.behaves("a", ProbeResult.SILENT);
         world.pass(3_000);
         for (long passed = 0; passed < 8_500; passed += 500) {
-            world.service.handleReport(new HeartbeatReport(
+            world.service.handleReport(LivenessSamples.report(
                     Nodes.N2.id(),
-                    List.of(new HeartbeatReport.Contact(
+                    List.of(LivenessSamples.contact(
                             LivenessWorld.of("a").identity().key(), epoch, 3_400 + passed - passed / 100)),
                     List.of()));
             world.pass(500);

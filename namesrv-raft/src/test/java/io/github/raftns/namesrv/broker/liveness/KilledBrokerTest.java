@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.CloseKind;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -143,8 +143,8 @@ class KilledBrokerTest {
     }
 
     private void reportClose(Epoch epoch) {
-        world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(A, epoch, 5, 0, true))));
+        world.service.handleReport(
+                LivenessSamples.report(Nodes.N2.id(), List.of(), List.of(LivenessSamples.disconnect(A, epoch, 5, 0))));
     }
 
     private void assertRemovedAfterTheGrace() {

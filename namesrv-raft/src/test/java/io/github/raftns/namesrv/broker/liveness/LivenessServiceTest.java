@@ -7,9 +7,8 @@ import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
 import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -17,12 +16,15 @@ import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.ScriptedProber;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -135,9 +137,9 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         for (int i = 0; i < 30; i++) {
             advance(2_000);
-            HeartbeatReportResult reply = service.handleReport(new HeartbeatReport(
-                    Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 400)), List.of()));
-            assertThat(reply).isEqualTo(new HeartbeatReportResult(true, new Term(3), new LogIndex(1)));
+            HeartbeatReportResult reply = service.handleReport(LivenessSamples.report(
+                    Nodes.N2.id(), List.of(LivenessSamples.contact(A, new Epoch(1), 400)), List.of()));
+            assertThat(reply).isEqualTo(LivenessSamples.accepted(new Term(3), new LogIndex(1)));
         }
 
         assertThat(proposer.proposed()).isEmpty();
@@ -154,8 +156,8 @@ class LivenessServiceTest {
         forwarder.delayQueries(true);
         advance(10_400);
 
-        service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 600)), List.of()));
+        service.handleReport(LivenessSamples.report(
+                Nodes.N2.id(), List.of(LivenessSamples.contact(A, new Epoch(1), 600)), List.of()));
         forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
         advance(2_000);
 
@@ -249,14 +251,14 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(5_000);
-        HeartbeatReport report = new HeartbeatReport(
-                Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 100)), List.of());
+        HeartbeatReport report = LivenessSamples.report(
+                Nodes.N2.id(), List.of(LivenessSamples.contact(A, new Epoch(1), 100)), List.of());
 
         time.freeze(Duration.ofSeconds(30));
-        assertThat(service.handleReport(report)).isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
+        assertThat(service.handleReport(report)).isEqualTo(LivenessMessages.NOT_ACCEPTED);
 
         advance(500);
-        assertThat(service.handleReport(report).accepted()).isTrue();
+        assertThat(service.handleReport(report).getAccepted()).isTrue();
     }
 
     @Test
@@ -373,7 +375,7 @@ class LivenessServiceTest {
 
         assertThat(forwarder.reported()).hasSize(2).allSatisfy(report -> {
             assertThat(report.leader()).isEqualTo(Nodes.N2);
-            assertThat(report.signs()).isEqualTo(new HeartbeatReport(Nodes.N1.id(), List.of(), List.of()));
+            assertThat(report.signs()).isEqualTo(LivenessSamples.report(Nodes.N1.id(), List.of(), List.of()));
         });
     }
 
@@ -387,13 +389,12 @@ class LivenessServiceTest {
         service.recordHeartbeat(B, new Epoch(2));
         advance(200);
 
-        assertThat(forwarder.reported().get(0).signs().contacts())
+        assertThat(forwarder.reported().get(0).signs().getContactsList())
                 .containsExactlyInAnyOrder(
-                        new HeartbeatReport.Contact(A, new Epoch(1), 200),
-                        new HeartbeatReport.Contact(B, new Epoch(2), 200));
+                        LivenessSamples.contact(A, new Epoch(1), 200), LivenessSamples.contact(B, new Epoch(2), 200));
         accept(0, 40);
         advance(500);
-        assertThat(forwarder.reported().get(1).signs().contacts()).isEmpty();
+        assertThat(forwarder.reported().get(1).signs().getContactsList()).isEmpty();
     }
 
     @Test
@@ -402,11 +403,11 @@ class LivenessServiceTest {
         leadership.publish(Nodes.follows(Nodes.N2, 3));
         service.recordHeartbeat(A, new Epoch(1));
         advance(500);
-        forwarder.reported().get(0).word().complete(HeartbeatReportResult.NOT_ACCEPTED);
+        forwarder.reported().get(0).word().complete(LivenessMessages.NOT_ACCEPTED);
         advance(500);
 
-        assertThat(forwarder.reported().get(1).signs().contacts())
-                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 1_000));
+        assertThat(forwarder.reported().get(1).signs().getContactsList())
+                .containsExactly(LivenessSamples.contact(A, new Epoch(1), 1_000));
     }
 
     @Test
@@ -420,8 +421,8 @@ class LivenessServiceTest {
         restart();
         advance(500);
 
-        assertThat(forwarder.reported().get(0).signs().contacts())
-                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 1_000));
+        assertThat(forwarder.reported().get(0).signs().getContactsList())
+                .containsExactly(LivenessSamples.contact(A, new Epoch(1), 1_000));
     }
 
     @Test
@@ -443,8 +444,8 @@ class LivenessServiceTest {
         leadership.publish(Nodes.follows(Nodes.N3, 4));
         advance(500);
 
-        assertThat(forwarder.reported().get(0).signs().contacts())
-                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 5_500));
+        assertThat(forwarder.reported().get(0).signs().getContactsList())
+                .containsExactly(LivenessSamples.contact(A, new Epoch(1), 5_500));
     }
 
     @Test
@@ -459,8 +460,8 @@ class LivenessServiceTest {
     void aReportToANodeThatDoesNotLeadIsNotAccepted() {
         leadership.publish(Nodes.follows(Nodes.N2, 3));
 
-        assertThat(service.handleReport(new HeartbeatReport(Nodes.N3.id(), List.of(), List.of())))
-                .isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
+        assertThat(service.handleReport(LivenessSamples.report(Nodes.N3.id(), List.of(), List.of())))
+                .isEqualTo(LivenessMessages.NOT_ACCEPTED);
     }
 
     @Test
@@ -506,7 +507,7 @@ class LivenessServiceTest {
                 .reported()
                 .get(report)
                 .word()
-                .complete(new HeartbeatReportResult(true, new Term(3), new LogIndex(leaderIndex)));
+                .complete(LivenessSamples.accepted(new Term(3), new LogIndex(leaderIndex)));
     }
 
     private static final class RecordingProposer implements Proposer {

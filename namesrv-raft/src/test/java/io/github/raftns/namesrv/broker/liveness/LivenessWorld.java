@@ -9,10 +9,7 @@ import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -22,11 +19,14 @@ import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.testing.Addresses;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -190,12 +190,12 @@ final class LivenessWorld {
     /** Returns this node's reply to a leader's query that asks it to probe the broker. One second passes. */
     List<LivenessReply.Observation> observe(String name, Epoch epoch) {
         LivenessQuery.Suspect suspect =
-                new LivenessQuery.Suspect(of(name).identity().key(), epoch, true);
+                LivenessSamples.suspect(of(name).identity().key(), epoch, true);
         CompletableFuture<LivenessReply> given = service.handleQuery(
-                        new LivenessQuery(Nodes.N2.id(), log.term(), List.of(suspect)))
+                        LivenessSamples.query(Nodes.N2.id(), log.term(), List.of(suspect)))
                 .toCompletableFuture();
         pass(1_000);
-        return given.join().observations();
+        return given.join().getObservationsList();
     }
 
     Epoch epochOf(String name) {
@@ -210,12 +210,8 @@ final class LivenessWorld {
     void membersReply(int channels, boolean answers, long heardAgeMillis) {
         forwarder.delayQueries(true);
         answer = inquired -> inquired.word()
-                .complete(Optional.of(new LivenessReply(
-                        inquired.member().id(),
-                        inquired.inquiry().suspects().stream()
-                                .map(each -> new LivenessReply.Observation(
-                                        each.broker(), each.epoch(), heardAgeMillis, channels, answers))
-                                .toList())));
+                .complete(Optional.of(LivenessSamples.replyTo(
+                        inquired.inquiry(), inquired.member().id(), heardAgeMillis, channels, answers)));
     }
 
     /** Makes every later query of a member go unanswered. */
@@ -230,7 +226,7 @@ final class LivenessWorld {
                 Duration.ofMillis(500),
                 () -> List.of(Nodes.N2, Nodes.N3)
                         .forEach(member ->
-                                service.handleReport(new HeartbeatReport(member.id(), List.of(), List.of()))));
+                                service.handleReport(LivenessSamples.report(member.id(), List.of(), List.of()))));
     }
 
     private Consumer<ScriptedForwarder.Inquired> answer = inquired -> {};

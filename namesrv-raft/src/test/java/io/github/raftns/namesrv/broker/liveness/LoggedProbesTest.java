@@ -105,7 +105,7 @@ class LoggedProbesTest {
 
         assertThat(world.livenessCommands()).isEmpty();
         assertThat(world.addresses.asked()).hasSize(probes);
-        assertThat(world.observe("a", epoch).get(0).answers()).isTrue();
+        assertThat(world.observe("a", epoch).get(0).getAnswers()).isTrue();
     }
 
     @ParameterizedTest

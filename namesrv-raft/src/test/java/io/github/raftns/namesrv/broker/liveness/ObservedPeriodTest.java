@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.CloseKind;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
@@ -71,16 +71,14 @@ class ObservedPeriodTest {
         channel.close();
         world.pass(0);
 
-        assertThat(world.forwarder.reported().get(0).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000, true));
+        assertThat(world.forwarder.reported().get(0).disconnects())
+                .containsExactly(LivenessSamples.disconnect(BROKER.key(), epoch, 0, 60_000));
     }
 
     @Test
     void aLeaderThatHasObservedNoPeriodTakesThatOfAMember() {
-        world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(),
-                List.of(),
-                List.of(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000, true))));
+        world.service.handleReport(LivenessSamples.report(
+                Nodes.N2.id(), List.of(), List.of(LivenessSamples.disconnect(BROKER.key(), epoch, 0, 60_000))));
         world.pass(100);
         channel.close();
 

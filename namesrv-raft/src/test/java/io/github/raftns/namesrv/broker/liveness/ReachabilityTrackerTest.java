@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -93,8 +93,7 @@ class ReachabilityTrackerTest {
             world.pass(30_000);
             world.forwarder
                     .reported()
-                    .forEach(each ->
-                            each.word().complete(new HeartbeatReportResult(true, world.log.term(), new LogIndex(1))));
+                    .forEach(each -> each.word().complete(LivenessSamples.accepted(world.log.term(), new LogIndex(1))));
         }
     }
 

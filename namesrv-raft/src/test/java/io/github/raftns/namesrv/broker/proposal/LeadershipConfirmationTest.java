@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
 import io.github.raftns.namesrv.broker.liveness.RestartCheck;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -16,10 +14,13 @@ import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -192,7 +193,7 @@ class LeadershipConfirmationTest {
 
         @Override
         public HeartbeatReportResult handleReport(HeartbeatReport report) {
-            return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
+            return LivenessSamples.accepted(new Term(1), LogIndex.NONE);
         }
 
         @Override

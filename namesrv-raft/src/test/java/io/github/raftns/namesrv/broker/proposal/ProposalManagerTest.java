@@ -6,8 +6,6 @@ import static io.github.raftns.namesrv.testing.RetainedSize.longestName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
@@ -23,6 +21,7 @@ import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.FixedLiveness;
 import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RetainedSize;
@@ -641,8 +640,8 @@ class ProposalManagerTest {
 
     @Test
     void reportsGoToLiveness() {
-        assertThat(proposals.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
-                .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
+        assertThat(proposals.handleReport(LivenessSamples.report(Nodes.N2.id(), List.of(), List.of())))
+                .isEqualTo(LivenessSamples.accepted(new Term(1), new LogIndex(77)));
     }
 
     /** Submits what the test does not wait for. */

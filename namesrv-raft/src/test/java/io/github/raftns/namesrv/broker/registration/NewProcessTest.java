@@ -4,7 +4,6 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
@@ -18,6 +17,7 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
@@ -143,9 +143,9 @@ class NewProcessTest {
 
         ScriptedForwarder.Inquired asked = node.forwarder.inquired().get(1);
         asked.word()
-                .complete(Optional.of(new LivenessReply(
+                .complete(Optional.of(LivenessSamples.reply(
                         asked.member().id(),
-                        List.of(new LivenessReply.Observation(MASTER.identity().key(), Epoch.NONE, -1, 0, true)))));
+                        List.of(LivenessSamples.observation(MASTER.identity().key(), Epoch.NONE, -1, 0, true)))));
         node.time.advance(Duration.ZERO);
 
         assertThat(call.answer().code()).isZero();

@@ -9,14 +9,13 @@ import com.alipay.remoting.serialization.SerializerManager;
 import io.github.raftns.namesrv.replication.SampleCommands;
 import io.github.raftns.namesrv.replication.TestMember;
 import io.github.raftns.namesrv.replication.TestRaftGroup;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.testing.LivenessSamples;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
@@ -155,11 +154,11 @@ class HostilePeerIT {
             rogue.answerWith(0, "java.util.HashMap", HostileBytes.object(GADGET));
             assertThat(node.replication()
                             .forwarder()
-                            .report(liar, new HeartbeatReport(node.member().id(), List.of(), List.of()), TIMEOUT)
+                            .report(liar, LivenessSamples.report(node.member().id(), List.of(), List.of()), TIMEOUT)
                             .toCompletableFuture()
                             .join())
-                    .isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
-            LivenessQuery query = new LivenessQuery(node.member().id(), new Term(1), List.of());
+                    .isEqualTo(LivenessMessages.NOT_ACCEPTED);
+            LivenessQuery query = LivenessSamples.query(node.member().id(), new Term(1), List.of());
             assertThat(node.queryAndWait(liar, query)).isEmpty();
             for (byte[] lie : List.of(
                     HostileBytes.object(LivenessQueryReply.class.getName()),
@@ -173,7 +172,7 @@ class HostilePeerIT {
                 assertThat(node.queryAndWait(liar, query)).isEmpty();
             }
             rogue.answerWith(0, LivenessQueryReply.class.getName(), trueReply(liar));
-            assertThat(node.queryAndWait(liar, query)).contains(new LivenessReply(liar.id(), List.of()));
+            assertThat(node.queryAndWait(liar, query)).contains(LivenessSamples.reply(liar.id(), List.of()));
             assertThat(GadgetLog.touches("Gadget")).isZero();
         }
     }
@@ -183,7 +182,7 @@ class HostilePeerIT {
         try {
             return SerializerManager.getSerializer(SerializerManager.Hessian2)
                     .serialize(new LivenessQueryReply(
-                            "", LivenessQueryCodec.encode(new LivenessReply(from.id(), List.of()))));
+                            "", LivenessSamples.reply(from.id(), List.of()).toByteArray()));
         } catch (CodecException impossible) {
             throw new AssertionError(impossible);
         }

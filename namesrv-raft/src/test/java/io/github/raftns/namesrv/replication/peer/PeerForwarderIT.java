@@ -6,17 +6,19 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.CompareState;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.testing.LivenessSamples;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
@@ -52,7 +54,7 @@ class PeerForwarderIT implements LeaderApi {
 
     private final Member other = member("other", FreePorts.one());
     private final Member dead = member("dead", FreePorts.one());
-    private final LivenessReply reply = new LivenessReply(other.id(), List.of());
+    private final LivenessReply reply = LivenessSamples.reply(other.id(), List.of());
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicLong now = new AtomicLong();
     private volatile CompletableFuture<Void> writeThreadsMayRun = CompletableFuture.completedFuture(null);
@@ -199,7 +201,7 @@ class PeerForwarderIT implements LeaderApi {
     @Override
     public HeartbeatReportResult handleReport(HeartbeatReport report) {
         received.incrementAndGet();
-        return HeartbeatReportResult.NOT_ACCEPTED;
+        return LivenessMessages.NOT_ACCEPTED;
     }
 
     private CompletableFuture<Outcome> forward(Member leader) {
@@ -224,7 +226,7 @@ class PeerForwarderIT implements LeaderApi {
 
     private CompletableFuture<Optional<LivenessReply>> query(Member member) {
         return forwarder
-                .ask(member, new LivenessQuery(dead.id(), new Term(1), List.of()), TIMEOUT)
+                .ask(member, LivenessSamples.query(dead.id(), new Term(1), List.of()), TIMEOUT)
                 .toCompletableFuture();
     }
 

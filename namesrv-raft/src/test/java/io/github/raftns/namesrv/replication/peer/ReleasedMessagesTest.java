@@ -1,10 +1,16 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import static io.github.raftns.namesrv.replication.leadership.LivenessMessages.validated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.remoting.exception.CodecException;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.codec.OutcomeCodec;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -50,10 +56,14 @@ class ReleasedMessagesTest {
 
     @Test
     void theLivenessMessagesOfTheFormerReleaseAreRead() throws CodecException {
-        assertThat(HeartbeatReportCodec.decodeReport(content("report"))).isEqualTo(SampleMessages.REPORT);
-        assertThat(HeartbeatReportCodec.decodeReply(content("report-result"))).isEqualTo(SampleMessages.REPORT_RESULT);
-        assertThat(LivenessQueryCodec.decodeQuery(content("query"))).isEqualTo(SampleMessages.QUERY);
-        assertThat(LivenessQueryCodec.decodeReply(content("query-reply"))).isEqualTo(SampleMessages.QUERY_REPLY);
+        assertThat(validated(read("report").parse(HeartbeatReport.parser()))).isEqualTo(SampleMessages.REPORT);
+        assertThat(validated(read("report-result").parse(HeartbeatReportResult.parser())))
+                .isEqualTo(SampleMessages.REPORT_RESULT);
+        assertThat(validated(read("query").parse(LivenessQuery.parser()))).isEqualTo(SampleMessages.QUERY);
+        assertThat(validated(
+                        read("query-reply").parse(LivenessReply.parser()),
+                        new NodeId(SampleMessages.QUERY_REPLY.getFrom())))
+                .isEqualTo(SampleMessages.QUERY_REPLY);
     }
 
     @Test
@@ -79,7 +89,7 @@ class ReleasedMessagesTest {
 
     @Test
     void thePeriodTheBuildTheLagAndTheSendersOfTheFormerReleaseAreRead() throws CodecException, IOException {
-        assertThat(HeartbeatReportCodec.decodeReport(content("report-with-period")))
+        assertThat(validated(read("report-with-period").parse(HeartbeatReport.parser())))
                 .isEqualTo(SampleMessages.REPORT_WITH_PERIOD);
         assertThat(HelloCodec.helloOf(
                         LifecycleCall.parseFrom(content("hello-with-build")).getHello()))
@@ -100,7 +110,7 @@ class ReleasedMessagesTest {
 
     @Test
     void anUncountedCloseAndTheLostBytesOfTheFormerReleaseAreRead() throws CodecException, IOException {
-        assertThat(HeartbeatReportCodec.decodeReport(content("report-with-uncounted-close")))
+        assertThat(validated(read("report-with-uncounted-close").parse(HeartbeatReport.parser())))
                 .isEqualTo(SampleMessages.REPORT_WITH_UNCOUNTED_CLOSE);
         assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-lost-bytes")))
                 .isEqualTo(SampleMessages.REPLY_WITH_LOST_BYTES);

@@ -4,10 +4,7 @@ import com.alipay.remoting.exception.CodecException;
 import com.alipay.remoting.serialization.Serializer;
 import com.alipay.remoting.serialization.SerializerManager;
 import com.google.protobuf.UnknownFieldSet;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.Hello;
 import io.github.raftns.namesrv.replication.lifecycle.HelloReply;
@@ -26,9 +23,13 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.StateDigest;
+import io.github.raftns.namesrv.testing.LivenessSamples;
 import io.github.raftns.namesrv.testing.Memberships;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
-import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -65,22 +66,26 @@ final class SampleMessages {
     static final LeaderRequest WRITE =
             new LeaderRequest.Direct(new ChangePermission(BROKER.name(), false, 5), "127.0.0.1:51234");
     static final Outcome OUTCOME = new Outcome.Applied(new LogIndex(300), 12);
-    static final HeartbeatReport REPORT = new HeartbeatReport(
+    static final HeartbeatReport REPORT = LivenessSamples.report(
             NODE.id(),
-            List.of(new HeartbeatReport.Contact(BROKER, EPOCH, 40)),
-            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0, true)));
-    static final HeartbeatReportResult REPORT_RESULT = new HeartbeatReportResult(true, new Term(4), new LogIndex(300));
-    static final LivenessQuery QUERY = new LivenessQuery(
+            List.of(LivenessSamples.contact(BROKER, EPOCH, 40)),
+            List.of(LivenessSamples.disconnect(BROKER, EPOCH, 30, 0)));
+    static final HeartbeatReportResult REPORT_RESULT = LivenessSamples.accepted(new Term(4), new LogIndex(300));
+    static final LivenessQuery QUERY = LivenessSamples.query(
             NODE.id(),
             new Term(4),
             List.of(
-                    new LivenessQuery.Suspect(BROKER, EPOCH, true),
-                    new LivenessQuery.Suspect(BROKER, Epoch.NONE, false, new BrokerAddress("127.0.0.1:10911"))));
-    static final LivenessReply QUERY_REPLY = new LivenessReply(
+                    LivenessSamples.suspect(BROKER, EPOCH, true),
+                    LivenessMessages.suspect(BROKER, Epoch.NONE)
+                            .setFormerProcessAt("127.0.0.1:10911")
+                            .build()));
+    static final LivenessReply QUERY_REPLY = LivenessSamples.reply(
             NODE.id(),
             List.of(
-                    new LivenessReply.Observation(BROKER, EPOCH, 40, 90, 2, true),
-                    new LivenessReply.Observation(BROKER, Epoch.NONE, -1, 0, false)));
+                    LivenessSamples.observation(BROKER, EPOCH, 40, 2, true).toBuilder()
+                            .setContactAgeMaxMillis(90)
+                            .build(),
+                    LivenessSamples.observation(BROKER, Epoch.NONE, -1, 0, false)));
     static final Hello HELLO = new Hello(emptyNode("0.2.0", "", 1), 49);
     static final HelloReply HELLO_REPLY = new HelloReply(runningNode(), Optional.of(new StateDigest(-1, 2)));
     static final AdminRequest ADMIN_REQUEST = AdminRequest.newBuilder()
@@ -153,8 +158,8 @@ final class SampleMessages {
             .build();
 
     // The following messages have the fields that 0.4.0 added.
-    static final HeartbeatReport REPORT_WITH_PERIOD = new HeartbeatReport(
-            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 60_000, true)));
+    static final HeartbeatReport REPORT_WITH_PERIOD = LivenessSamples.report(
+            NODE.id(), List.of(), List.of(LivenessSamples.disconnect(BROKER, EPOCH, 30, 60_000)));
 
     static final Hello HELLO_WITH_BUILD = new Hello(emptyNode("0.4.0", "a build", 3), 49);
 
@@ -205,8 +210,10 @@ final class SampleMessages {
 
     // The following messages have the fields that 0.6.0 added.
 
-    static final HeartbeatReport REPORT_WITH_UNCOUNTED_CLOSE = new HeartbeatReport(
-            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0, false)));
+    static final HeartbeatReport REPORT_WITH_UNCOUNTED_CLOSE = HeartbeatReport.newBuilder()
+            .setFrom(NODE.id().value())
+            .addUncountedDisconnects(LivenessSamples.disconnect(BROKER, EPOCH, 30, 0))
+            .build();
     static final FailoverAnswer REPLY_WITH_LOST_BYTES = FailoverAnswer.newBuilder()
             .setReply(FailoverReply.newBuilder()
                     .addGroups(GROUP.toBuilder()
@@ -248,10 +255,10 @@ final class SampleMessages {
         all.put("write", new ForwardRequest(HISTORY, LeaderRequestCodec.encode(WRITE)));
         all.put("outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)));
         all.put("refusal", new ForwardReply("another history", new byte[0]));
-        all.put("report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)));
-        all.put("report-result", new HeartbeatReportReply("", HeartbeatReportCodec.encode(REPORT_RESULT)));
-        all.put("query", new LivenessQueryRequest(HISTORY, LivenessQueryCodec.encode(QUERY)));
-        all.put("query-reply", new LivenessQueryReply("", LivenessQueryCodec.encode(QUERY_REPLY)));
+        all.put("report", new HeartbeatReportRequest(HISTORY, REPORT.toByteArray()));
+        all.put("report-result", new HeartbeatReportReply("", REPORT_RESULT.toByteArray()));
+        all.put("query", new LivenessQueryRequest(HISTORY, QUERY.toByteArray()));
+        all.put("query-reply", new LivenessQueryReply("", QUERY_REPLY.toByteArray()));
         all.put("hello", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO))));
         all.put(
                 "hello-reply",
@@ -262,9 +269,7 @@ final class SampleMessages {
         all.put("failover-reply", new FailoverCallReply("", FAILOVER_REPLY.toByteArray()));
         all.put("failover-query", new FailoverCallRequest(HISTORY, FAILOVER_QUERY.toByteArray()));
         all.put("failover-query-reply", new FailoverCallReply("", FAILOVER_QUERY_REPLY.toByteArray()));
-        all.put(
-                "report-with-period",
-                new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT_WITH_PERIOD)));
+        all.put("report-with-period", new HeartbeatReportRequest(HISTORY, REPORT_WITH_PERIOD.toByteArray()));
         all.put("hello-with-build", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO_WITH_BUILD))));
         all.put("failover-reply-with-lag", new FailoverCallReply("", REPLY_WITH_LAG.toByteArray()));
         all.put("failover-senders-query", new FailoverCallRequest(HISTORY, SENDERS_QUERY.toByteArray()));
@@ -273,7 +278,7 @@ final class SampleMessages {
         all.put("failover-query-reply-with-history", new FailoverCallReply("", QUERY_REPLY_WITH_HISTORY.toByteArray()));
         all.put(
                 "report-with-uncounted-close",
-                new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT_WITH_UNCOUNTED_CLOSE)));
+                new HeartbeatReportRequest(HISTORY, REPORT_WITH_UNCOUNTED_CLOSE.toByteArray()));
         all.put("failover-reply-with-lost-bytes", new FailoverCallReply("", REPLY_WITH_LOST_BYTES.toByteArray()));
         return all;
     }

@@ -7,11 +7,8 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -21,6 +18,10 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.namesrv.testing.NodeCores;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.server.RequestHandler;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
@@ -122,7 +123,7 @@ final class ScriptedNode {
             return call(
                     leader,
                     timeout,
-                    HeartbeatReportResult.NOT_ACCEPTED,
+                    LivenessMessages.NOT_ACCEPTED,
                     node -> CompletableFuture.completedStage(node.proposals().handleReport(report)));
         }
 
