@@ -183,6 +183,14 @@
           <importPaths>
             <importPath>${project.basedir}/../rpc/src/main/proto</importPath>
           </importPaths>
+          <!-- The schemas mark fields with options of their own, which extend descriptor.proto in this jar. -->
+          <importDependencies>
+            <importDependency>
+              <groupId>com.google.protobuf</groupId>
+              <artifactId>protobuf-java</artifactId>
+              <version>${protobuf.version}</version>
+            </importDependency>
+          </importDependencies>
         </configuration>
       </plugin>
       <plugin>

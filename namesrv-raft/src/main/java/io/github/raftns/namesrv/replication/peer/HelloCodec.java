@@ -10,12 +10,15 @@ import io.github.raftns.namesrv.replication.lifecycle.Promise;
 import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.state.codec.MembershipCodec;
+import io.github.raftns.namesrv.state.codec.StrictWire;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.wire.PeerMessages;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.Printable;
 import java.util.Collection;
 import java.util.HashMap;
@@ -154,7 +157,7 @@ final class HelloCodec {
                         .map(id -> new History(id, uuids(wire.getAncestorsList()), uuids(wire.getReplacedList()))),
                 uuid(wire.getIncarnation()),
                 new LogPosition(wire.getLastLogTerm(), wire.getLastLogIndex()),
-                MembershipCodec.fromWire(wire.getMembership()),
+                membership(wire.getMembership()),
                 wire.getFormatOneVoters(),
                 uuid(wire.getPromisedHistoryId()).map(id -> new Promise(new NodeId(wire.getPromisedFounder()), id)),
                 Printable.of(wire.getDamage()));
@@ -184,8 +187,13 @@ final class HelloCodec {
                         peers(wire.getVotersList()), peers(wire.getLearnersList()), peers(wire.getFormerVotersList())),
                 new LogPosition(wire.getLastLogTerm(), wire.getLastLogIndex()),
                 wire.getAppliedIndex(),
-                MembershipCodec.fromWire(wire.getMembership()),
+                membership(wire.getMembership()),
                 new LogPosition(wire.getHeldTerm(), wire.getHeldIndex()));
+    }
+
+    private static Membership membership(ValueWire.Membership wire) {
+        StrictWire.check(wire);
+        return MembershipCodec.fromWire(wire);
     }
 
     private static String text(Optional<UUID> id) {

@@ -274,8 +274,6 @@ public final class CommandCodec {
 
     /** @throws IllegalArgumentException from the constructors of the value types */
     static Command fromWire(CommandWire.CommandEnvelope envelope) {
-        StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "CommandEnvelope");
-        StrictWire.known(envelope); // a command from a later release is an unknown field here
         if (envelope.hasOrigin()) {
             throw new CommandFormatException("only a whole log entry may have an origin");
         }
@@ -287,7 +285,7 @@ public final class CommandCodec {
             case UNFENCE_BROKER -> fromWire(envelope.getUnfenceBroker());
             case DELETE_TOPIC -> fromWire(envelope.getDeleteTopic());
             case CHANGE_PERMISSION -> fromWire(envelope.getChangePermission());
-            case COMPARE_STATE -> fromWire(envelope.getCompareState());
+            case COMPARE_STATE -> new CompareState();
             case PUT_KV -> fromWire(envelope.getPutKv());
             case DELETE_KV -> fromWire(envelope.getDeleteKv());
             case REPLACE_KV -> fromWire(envelope.getReplaceKv());
@@ -297,7 +295,7 @@ public final class CommandCodec {
             case CHANGE_MEMBERSHIP -> new ChangeMembership(MembershipCodec.fromWire(envelope.getChangeMembership()));
             case CHANGE_FAILOVER_GROUP -> fromWire(envelope.getChangeFailoverGroup());
             case PURGE_ROWS -> fromWire(envelope.getPurgeRows());
-            case OPEN_SESSION -> fromWire(envelope.getOpenSession());
+            case OPEN_SESSION -> new OpenSession();
             case CLOSE_SESSION -> fromWire(envelope.getCloseSession());
             case EVICT_SESSION -> fromWire(envelope.getEvictSession());
             case SEQUENCED_WRITE -> fromWire(envelope.getSequencedWrite());
@@ -306,10 +304,6 @@ public final class CommandCodec {
     }
 
     private static RegisterBroker fromWire(CommandWire.RegisterBroker wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasRegistration(), "RegisterBroker.registration");
-        StrictWire.present(wire.hasComplete(), "RegisterBroker.complete");
-        StrictWire.present(wire.hasLeaderTimeMillis(), "RegisterBroker.leader_time_millis");
         StrictWire.flag(wire.hasEndedDeletions(), wire.getEndedDeletions() != 0, "RegisterBroker.ended_deletions");
         return new RegisterBroker(
                 RegistrationCodec.fromWire(wire.getRegistration()),
@@ -329,9 +323,6 @@ public final class CommandCodec {
     }
 
     static SentAfter fromWire(CommandWire.SentAfter wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasNode(), "SentAfter.node");
-        StrictWire.present(wire.hasBroker(), "SentAfter.broker");
         return new SentAfter(new LogIndex(wire.getNode()), new LogIndex(wire.getBroker()));
     }
 
@@ -343,16 +334,10 @@ public final class CommandCodec {
     }
 
     static Base fromWire(CommandWire.Base wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasEpoch(), "Base.epoch");
-        StrictWire.present(wire.hasRevision(), "Base.revision");
         return new Base(new Epoch(wire.getEpoch()), new LogIndex(wire.getRevision()));
     }
 
     private static UnregisterBroker fromWire(CommandWire.UnregisterBroker wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBroker(), "UnregisterBroker.broker");
-        StrictWire.present(wire.hasEpoch(), "UnregisterBroker.epoch");
         return new UnregisterBroker(
                 ValueCodec.fromWire(wire.getBroker()),
                 new Epoch(wire.getEpoch()),
@@ -361,11 +346,6 @@ public final class CommandCodec {
     }
 
     private static ExpireBroker fromWire(CommandWire.ExpireBroker wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasName(), "ExpireBroker.name");
-        StrictWire.present(wire.hasId(), "ExpireBroker.id");
-        StrictWire.present(wire.hasEpoch(), "ExpireBroker.epoch");
-        StrictWire.present(wire.hasTerm(), "ExpireBroker.term");
         return new ExpireBroker(
                 ValueCodec.key(wire.getName(), wire.getId()),
                 new Epoch(wire.getEpoch()),
@@ -374,13 +354,6 @@ public final class CommandCodec {
     }
 
     private static FenceBroker fromWire(CommandWire.FenceBroker wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasName(), "FenceBroker.name");
-        StrictWire.present(wire.hasId(), "FenceBroker.id");
-        StrictWire.present(wire.hasEpoch(), "FenceBroker.epoch");
-        StrictWire.present(wire.hasTerm(), "FenceBroker.term");
-        StrictWire.present(wire.hasCause(), "FenceBroker.cause");
-        StrictWire.present(wire.hasLeaderTimeMillis(), "FenceBroker.leader_time_millis");
         return new FenceBroker(
                 ValueCodec.key(wire.getName(), wire.getId()),
                 new Epoch(wire.getEpoch()),
@@ -391,27 +364,16 @@ public final class CommandCodec {
     }
 
     private static UnfenceBroker fromWire(CommandWire.UnfenceBroker wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasName(), "UnfenceBroker.name");
-        StrictWire.present(wire.hasId(), "UnfenceBroker.id");
-        StrictWire.present(wire.hasEpoch(), "UnfenceBroker.epoch");
-        StrictWire.present(wire.hasTerm(), "UnfenceBroker.term");
         return new UnfenceBroker(
                 ValueCodec.key(wire.getName(), wire.getId()), new Epoch(wire.getEpoch()), new Term(wire.getTerm()));
     }
 
     private static DeleteTopic fromWire(CommandWire.DeleteTopic wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasTopic(), "DeleteTopic.topic");
         return new DeleteTopic(
                 new TopicName(wire.getTopic()), wire.hasCluster() ? new ClusterName(wire.getCluster()) : null);
     }
 
     private static ChangePermission fromWire(CommandWire.ChangePermission wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBroker(), "ChangePermission.broker");
-        StrictWire.present(wire.hasWritable(), "ChangePermission.writable");
-        StrictWire.present(wire.hasLeaderTimeMillis(), "ChangePermission.leader_time_millis");
         return new ChangePermission(
                 new BrokerName(wire.getBroker()),
                 wire.getWritable(),
@@ -419,48 +381,26 @@ public final class CommandCodec {
                 StrictWire.flag(wire.hasDrain(), wire.getDrain(), "ChangePermission.drain"));
     }
 
-    private static CompareState fromWire(CommandWire.CompareState wire) {
-        StrictWire.known(wire);
-        return new CompareState();
-    }
-
     private static PutKv fromWire(CommandWire.PutKv wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasNamespace(), "PutKv.namespace");
-        StrictWire.present(wire.hasKey(), "PutKv.key");
-        StrictWire.present(wire.hasValue(), "PutKv.value");
         return new PutKv(new KvKey(new KvNamespace(wire.getNamespace()), wire.getKey()), new KvValue(wire.getValue()));
     }
 
     private static DeleteKv fromWire(CommandWire.DeleteKv wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasNamespace(), "DeleteKv.namespace");
-        StrictWire.present(wire.hasKey(), "DeleteKv.key");
         return new DeleteKv(new KvKey(new KvNamespace(wire.getNamespace()), wire.getKey()));
     }
 
     private static ReplaceKv fromWire(CommandWire.ReplaceKv wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasPut(), "ReplaceKv.put");
         TreeMap<String, KvValue> replaced = new TreeMap<>();
         for (CommandWire.ReplacedItem item : wire.getReplacedList()) {
-            StrictWire.known(item);
-            StrictWire.present(item.hasKey(), "ReplacedItem.key");
-            StrictWire.present(item.hasValue(), "ReplacedItem.value");
             putAscending(replaced, item.getKey(), new KvValue(item.getValue()), "ReplaceKv.replaced");
         }
         return new ReplaceKv(fromWire(wire.getPut()), replaced);
     }
 
     private static PutTopic fromWire(CommandWire.PutTopic wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasTopic(), "PutTopic.topic");
         TopicName topic = new TopicName(wire.getTopic());
         TreeMap<BrokerName, TopicConfig> queues = new TreeMap<>();
         for (CommandWire.BrokerQueues entry : wire.getQueuesList()) {
-            StrictWire.known(entry);
-            StrictWire.present(entry.hasBroker(), "BrokerQueues.broker");
-            StrictWire.present(entry.hasSettings(), "BrokerQueues.settings");
             ReportedTopic settings = ValueCodec.fromWire(topic, entry.getSettings());
             if (settings.mapping() != null) {
                 throw new CommandFormatException("BrokerQueues.settings holds a mapping");
@@ -471,10 +411,6 @@ public final class CommandCodec {
     }
 
     private static DropTopics fromWire(CommandWire.DropTopics wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasName(), "DropTopics.name");
-        StrictWire.present(wire.hasId(), "DropTopics.id");
-        StrictWire.present(wire.hasBase(), "DropTopics.base");
         List<TopicName> topics = new ArrayList<>(wire.getTopicsCount());
         wire.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
         return new DropTopics(
@@ -485,61 +421,35 @@ public final class CommandCodec {
     }
 
     private static ChangeSettings fromWire(CommandWire.ChangeSettings wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasInitial(), "ChangeSettings.initial");
         TreeMap<ClusterSetting, Boolean> values = new TreeMap<>();
         for (CommandWire.SettingValue value : wire.getValuesList()) {
-            StrictWire.known(value);
-            StrictWire.present(value.hasSetting(), "SettingValue.setting");
-            StrictWire.present(value.hasOn(), "SettingValue.on");
             putAscending(values, ClusterSetting.of(value.getSetting()), value.getOn(), "ChangeSettings.values");
         }
         return new ChangeSettings(values, wire.getInitial());
     }
 
     private static ChangeFailoverGroup fromWire(CommandWire.ChangeFailoverGroup wire) {
-        StrictWire.known(wire);
         return new ChangeFailoverGroup(
                 FailoverGroupCodec.fromWire(wire.getNext()), EventKind.of(wire.getEvent()), new Term(wire.getTerm()));
     }
 
     private static PurgeRows fromWire(CommandWire.PurgeRows wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBroker(), "PurgeRows.broker");
-        StrictWire.present(wire.hasFailoverGroup(), "PurgeRows.failover_group");
-        StrictWire.present(wire.hasRevision(), "PurgeRows.revision");
         return new PurgeRows(
                 new BrokerName(wire.getBroker()),
                 wire.getFailoverGroup() ? PurgeRows.Kind.FAILOVER_GROUP : PurgeRows.Kind.TOMBSTONES,
                 wire.getRevision());
     }
 
-    private static OpenSession fromWire(CommandWire.OpenSession wire) {
-        StrictWire.known(wire);
-        return new OpenSession();
-    }
-
     private static CloseSession fromWire(CommandWire.CloseSession wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasSession(), "CloseSession.session");
         return new CloseSession(new SessionId(wire.getSession()));
     }
 
     private static EvictSession fromWire(CommandWire.EvictSession wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasSession(), "EvictSession.session");
-        StrictWire.present(wire.hasUsed(), "EvictSession.used");
-        StrictWire.present(wire.hasTerm(), "EvictSession.term");
         return new EvictSession(
                 new SessionId(wire.getSession()), new LogIndex(wire.getUsed()), new Term(wire.getTerm()));
     }
 
     private static SequencedWrite fromWire(CommandWire.SequencedWrite wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasSession(), "SequencedWrite.session");
-        StrictWire.present(wire.hasSequence(), "SequencedWrite.sequence");
-        StrictWire.present(wire.hasLowest(), "SequencedWrite.lowest");
-        StrictWire.present(wire.hasWrite(), "SequencedWrite.write");
         if (!(fromWire(wire.getWrite()) instanceof Write write)) {
             throw new CommandFormatException("SequencedWrite.write is no write");
         }

@@ -56,8 +56,7 @@ public final class FailoverGroupCodec {
                         wire.getConfirmedOffset()),
                 new FailoverGroup.Status(wire.getHeld(), wire.getAdopted(), wire.getReason(), wire.getSinceMillis()));
         if (!toWire(group).equals(wire)) {
-            throw new CommandFormatException(
-                    "FailoverGroup has unknown fields, or ids that are repeated or out of order");
+            throw new CommandFormatException("FailoverGroup has ids that are repeated or out of order");
         }
         return group;
     }

@@ -92,10 +92,6 @@ public final class LeaderRequestCodec {
     }
 
     private static Arrival fromWire(LeaderRequestWire.Arrival wire, String requester) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasNewConnection(), "Arrival.new_connection");
-        StrictWire.present(wire.hasNativeBroker(), "Arrival.native_broker");
-        StrictWire.present(wire.hasEndedDeletions(), "Arrival.ended_deletions");
         return new Arrival(
                 wire.getNewConnection(),
                 wire.getNativeBroker(),
@@ -105,27 +101,16 @@ public final class LeaderRequestCodec {
     }
 
     private static LeaderRequest update(LeaderRequestWire.Update wire, Arrival arrival) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasChanges(), "Update.changes");
-        StrictWire.present(wire.hasEpoch(), "Update.epoch");
         return new LeaderRequest.Update(
                 RegistrationCodec.fromWire(wire.getChanges()), new Epoch(wire.getEpoch()), arrival);
     }
 
     private static LeaderRequest difference(LeaderRequestWire.Difference wire, Arrival arrival) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasRegistration(), "Difference.registration");
-        StrictWire.present(wire.hasBase(), "Difference.base");
         return new LeaderRequest.Register(
                 RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getBase()), arrival);
     }
 
     private static LeaderRequest offer(LeaderRequestWire.Offer wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBrokerName(), "Offer.broker_name");
-        StrictWire.present(wire.hasBrokerId(), "Offer.broker_id");
-        StrictWire.present(wire.hasFingerprintHigh(), "Offer.fingerprint_high");
-        StrictWire.present(wire.hasFingerprintLow(), "Offer.fingerprint_low");
         return new LeaderRequest.Offer(
                 ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()),
                 wire.getFingerprintHigh(),
@@ -133,10 +118,6 @@ public final class LeaderRequestCodec {
     }
 
     private static LeaderRequest confirm(LeaderRequestWire.Confirm wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBrokerName(), "Confirm.broker_name");
-        StrictWire.present(wire.hasBrokerId(), "Confirm.broker_id");
-        StrictWire.present(wire.hasEpoch(), "Confirm.epoch");
         return new LeaderRequest.Confirm(
                 ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()),
                 new Epoch(wire.getEpoch()),
@@ -144,8 +125,6 @@ public final class LeaderRequestCodec {
     }
 
     private static LeaderRequest fromWire(LeaderRequestWire.LeaderRequestEnvelope envelope) {
-        StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "LeaderRequestEnvelope");
-        StrictWire.known(envelope);
         Arrival arrival =
                 envelope.hasArrival() ? fromWire(envelope.getArrival(), envelope.getRequester()) : Arrival.USUAL;
         return switch (envelope.getRequestCase()) {

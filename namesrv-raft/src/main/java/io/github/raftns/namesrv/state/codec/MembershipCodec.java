@@ -44,14 +44,10 @@ public final class MembershipCodec {
     }
 
     /**
-     * @throws CommandFormatException when a field is missing or unknown
+     * @throws CommandFormatException when a member has only half of an admission
      * @throws IllegalArgumentException when a value is impossible
      */
     public static Membership fromWire(ValueWire.Membership wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasRevision(), "Membership.revision");
-        StrictWire.present(wire.hasFeatureLevel(), "Membership.feature_level");
-        StrictWire.present(wire.hasEstablished(), "Membership.established");
         return new Membership(
                 wire.getRevision(),
                 wire.getFeatureLevel(),
@@ -60,12 +56,11 @@ public final class MembershipCodec {
     }
 
     private static ClusterMember fromWire(ValueWire.ClusterMember wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasReplica(), "ClusterMember.replica");
-        StrictWire.present(wire.hasLeaving(), "ClusterMember.leaving");
         Optional<ClusterMember.Admission> admission = Optional.empty();
         if (wire.hasIncarnation() || wire.hasAdmittedAsReplica()) {
-            StrictWire.present(wire.hasAdmittedAsReplica(), "ClusterMember.admitted_as_replica");
+            if (!wire.hasAdmittedAsReplica()) {
+                throw new CommandFormatException("ClusterMember.admitted_as_replica is missing");
+            }
             admission = Optional.of(new ClusterMember.Admission(
                     UUID.fromString(wire.getIncarnation()), role(wire.getAdmittedAsReplica())));
         }
@@ -74,7 +69,6 @@ public final class MembershipCodec {
 
     /** @throws IllegalArgumentException when the id or an address is missing or impossible */
     public static Member fromWire(ValueWire.NodeAddresses wire) {
-        StrictWire.known(wire);
         return new Member(new NodeId(wire.getId()), HostPort.parse(wire.getRemoting()), HostPort.parse(wire.getRaft()));
     }
 

@@ -35,12 +35,7 @@ public final class OriginCodec {
                 .build();
     }
 
-    /** @throws CommandFormatException when a field is missing or unknown */
     public static Origin fromWire(ValueWire.Origin wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasTimeMillis(), "Origin.time_millis");
-        StrictWire.present(wire.hasRequester(), "Origin.requester");
-        StrictWire.present(wire.hasReason(), "Origin.reason");
         return new Origin(wire.getTimeMillis(), wire.getRequester(), wire.getReason());
     }
 }

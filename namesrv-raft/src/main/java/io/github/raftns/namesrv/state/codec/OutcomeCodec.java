@@ -56,54 +56,21 @@ public final class OutcomeCodec {
     }
 
     private static Outcome fromWire(OutcomeWire.OutcomeEnvelope envelope) {
-        StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "OutcomeEnvelope");
-        StrictWire.known(envelope);
         return switch (envelope.getOutcomeCase()) {
-            case APPLIED -> fromWire(envelope.getApplied());
-            case UNCHANGED -> fromWire(envelope.getUnchanged());
-            case REFUSED -> fromWire(envelope.getRefused());
-            case NOT_LEADER -> fromWire(envelope.getNotLeader());
-            case OVERLOADED -> fromWire(envelope.getOverloaded());
-            case UNKNOWN -> fromWire(envelope.getUnknown());
+            case APPLIED ->
+                new Outcome.Applied(
+                        new LogIndex(envelope.getApplied().getIndex()),
+                        envelope.getApplied().getCount());
+            case UNCHANGED ->
+                new Outcome.Unchanged(new LogIndex(envelope.getUnchanged().getIndex()));
+            case REFUSED ->
+                new Outcome.Refused(
+                        Refusal.of(envelope.getRefused().getReason()),
+                        envelope.getRefused().getDetail());
+            case NOT_LEADER -> new Outcome.NotLeader(envelope.getNotLeader().getLeader());
+            case OVERLOADED -> new Outcome.Overloaded(envelope.getOverloaded().getWhat());
+            case UNKNOWN -> new Outcome.Unknown(envelope.getUnknown().getWhy());
             case OUTCOME_NOT_SET -> throw new CommandFormatException("OutcomeEnvelope holds no outcome");
         };
-    }
-
-    private static Outcome fromWire(OutcomeWire.Applied wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasIndex(), "Applied.index");
-        StrictWire.present(wire.hasCount(), "Applied.count");
-        return new Outcome.Applied(new LogIndex(wire.getIndex()), wire.getCount());
-    }
-
-    private static Outcome fromWire(OutcomeWire.Unchanged wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasIndex(), "Unchanged.index");
-        return new Outcome.Unchanged(new LogIndex(wire.getIndex()));
-    }
-
-    private static Outcome fromWire(OutcomeWire.Refused wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasReason(), "Refused.reason");
-        StrictWire.present(wire.hasDetail(), "Refused.detail");
-        return new Outcome.Refused(Refusal.of(wire.getReason()), wire.getDetail());
-    }
-
-    private static Outcome fromWire(OutcomeWire.NotLeader wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasLeader(), "NotLeader.leader");
-        return new Outcome.NotLeader(wire.getLeader());
-    }
-
-    private static Outcome fromWire(OutcomeWire.Overloaded wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasWhat(), "Overloaded.what");
-        return new Outcome.Overloaded(wire.getWhat());
-    }
-
-    private static Outcome fromWire(OutcomeWire.Unknown wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasWhy(), "Unknown.why");
-        return new Outcome.Unknown(wire.getWhy());
     }
 }

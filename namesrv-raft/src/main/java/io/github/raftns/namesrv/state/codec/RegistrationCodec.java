@@ -38,11 +38,6 @@ final class RegistrationCodec {
     }
 
     static Registration fromWire(ValueWire.Registration wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBroker(), "Registration.broker");
-        StrictWire.present(wire.hasHeartbeatTimeoutMillis(), "Registration.heartbeat_timeout_millis");
-        StrictWire.present(wire.hasActingMaster(), "Registration.acting_master");
-        StrictWire.present(wire.hasVersion(), "Registration.version");
         return new Registration(
                 ValueCodec.fromWire(wire.getBroker()),
                 wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
@@ -72,9 +67,6 @@ final class RegistrationCodec {
         List<ReportedTopic> topics = new ArrayList<>(wire.getTopicsCount());
         TopicName previous = null;
         for (ValueWire.Topic topic : wire.getTopicsList()) {
-            StrictWire.known(topic);
-            StrictWire.present(topic.hasName(), "Topic.name");
-            StrictWire.present(topic.hasSettings(), "Topic.settings");
             TopicName name = new TopicName(topic.getName());
             if (previous != null && previous.compareTo(name) >= 0) {
                 throw new CommandFormatException("Registration.topics are not ascending at " + name);

@@ -1,9 +1,13 @@
 package io.github.raftns.namesrv.state.codec;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.github.raftns.namesrv.wire.ValueWire;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Rejects what protobuf tolerates and replicated bytes must not contain: missing, unknown and duplicate fields, and
@@ -13,7 +17,7 @@ public final class StrictWire {
     private StrictWire() {}
 
     /**
-     * Parses all remaining bytes; the buffer's position is left as it is.
+     * Parses all remaining bytes and {@linkplain #check checks} the message. The buffer's position is left as it is.
      *
      * @throws CommandFormatException when they are not one whole message of this type
      */
@@ -29,21 +33,45 @@ public final class StrictWire {
             throw new CommandFormatException(what + " has " + bytes.remaining() + " bytes where "
                     + message.getSerializedSize() + " say the same: fields are repeated or trail");
         }
+        check(message);
         return message;
     }
 
-    /** @throws CommandFormatException when the message holds fields that this release does not know */
-    public static void known(Message message) {
-        if (!message.getUnknownFields().asMap().isEmpty()) {
-            throw new CommandFormatException(message.getDescriptorForType().getName() + " has unknown fields "
+    /**
+     * Checks a message and all messages within it against the marks of the schema, which {@code value.proto} defines.
+     *
+     * @throws CommandFormatException when one has another format, lacks a required field, or has an unknown one
+     */
+    public static void check(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        for (FieldDescriptor field : type.getFields()) {
+            boolean nested = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+            if (field.isRepeated()) {
+                if (nested) {
+                    ((List<?>) message.getField(field)).forEach(each -> check((Message) each));
+                }
+            } else if (!message.hasField(field)) {
+                if (field.getOptions().getExtension(ValueWire.required)) {
+                    throw new CommandFormatException(type.getName() + "." + field.getName() + " is missing");
+                }
+            } else if (nested) {
+                check((Message) message.getField(field));
+            } else if (field.getOptions().hasExtension(ValueWire.formatNumber)) {
+                checkFormat(field, (int) message.getField(field));
+            }
+        }
+        // These come last, so that a later format is refused by its number. A later command is an unknown field.
+        if (!message.getUnknownFields().isEmpty()) {
+            throw new CommandFormatException(type.getName() + " has unknown fields "
                     + message.getUnknownFields().asMap().keySet());
         }
     }
 
-    /** @throws CommandFormatException when the field is not there */
-    public static void present(boolean has, String field) {
-        if (!has) {
-            throw new CommandFormatException(field + " is missing");
+    private static void checkFormat(FieldDescriptor field, int found) {
+        int known = field.getOptions().getExtension(ValueWire.formatNumber);
+        if (found != known) {
+            throw new CommandFormatException(field.getContainingType().getName() + " has format "
+                    + Integer.toUnsignedString(found) + ", this release reads and writes " + known);
         }
     }
 
@@ -57,15 +85,6 @@ public final class StrictWire {
             throw new CommandFormatException(field + " is written although it is not set");
         }
         return value;
-    }
-
-    /** @throws CommandFormatException when the envelope's format is missing or another than this one */
-    public static void format(boolean has, int found, int known, String what) {
-        present(has, what + ".format");
-        if (found != known) {
-            throw new CommandFormatException(what + " has format " + Integer.toUnsignedString(found)
-                    + ", this release reads and writes " + known);
-        }
     }
 
     /**

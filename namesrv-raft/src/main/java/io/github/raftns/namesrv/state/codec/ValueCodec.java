@@ -35,10 +35,6 @@ public final class ValueCodec {
     }
 
     public static DataVersion fromWire(ValueWire.DataVersion wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasStateVersion(), "DataVersion.state_version");
-        StrictWire.present(wire.hasTimestamp(), "DataVersion.timestamp");
-        StrictWire.present(wire.hasCounter(), "DataVersion.counter");
         return new DataVersion(wire.getStateVersion(), wire.getTimestamp(), wire.getCounter());
     }
 
@@ -56,11 +52,6 @@ public final class ValueCodec {
     }
 
     static BrokerIdentity fromWire(ValueWire.BrokerIdentity wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasCluster(), "BrokerIdentity.cluster");
-        StrictWire.present(wire.hasName(), "BrokerIdentity.name");
-        StrictWire.present(wire.hasId(), "BrokerIdentity.id");
-        StrictWire.present(wire.hasAddress(), "BrokerIdentity.address");
         return new BrokerIdentity(
                 new ClusterName(wire.getCluster()),
                 new BrokerName(wire.getName()),
@@ -78,7 +69,6 @@ public final class ValueCodec {
     }
 
     public static FilterServers fromWire(boolean reported, ValueWire.FilterServers wire) {
-        StrictWire.known(wire);
         return reported ? FilterServers.of(wire.getAddressesList()) : FilterServers.UNSAID;
     }
 
@@ -111,11 +101,6 @@ public final class ValueCodec {
     }
 
     public static ReportedTopic fromWire(TopicName name, ValueWire.TopicSettings wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasReadQueues(), "TopicSettings.read_queues");
-        StrictWire.present(wire.hasWriteQueues(), "TopicSettings.write_queues");
-        StrictWire.present(wire.hasPermission(), "TopicSettings.permission");
-        StrictWire.present(wire.hasSystemFlags(), "TopicSettings.system_flags");
         return new ReportedTopic(
                 new TopicConfig(
                         name,
@@ -127,12 +112,6 @@ public final class ValueCodec {
     }
 
     private static TopicMapping fromWire(ValueWire.TopicMapping wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasTopic(), "TopicMapping.topic");
-        StrictWire.present(wire.hasBroker(), "TopicMapping.broker");
-        StrictWire.present(wire.hasTotalQueues(), "TopicMapping.total_queues");
-        StrictWire.present(wire.hasEpoch(), "TopicMapping.epoch");
-        StrictWire.present(wire.hasDirty(), "TopicMapping.dirty");
         if (wire.getLogicalCount() != wire.getPhysicalCount()) {
             throw new CommandFormatException("TopicMapping has " + wire.getLogicalCount() + " logical and "
                     + wire.getPhysicalCount() + " physical queues");

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.codec.OriginCodec;
-import io.github.raftns.namesrv.state.codec.StrictWire;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.TopicHashes;
@@ -26,12 +25,11 @@ final class EventValues {
     }
 
     static EventRows.Range range(byte[] value) {
-        return RowValues.read(RowKeys.eventRange(), value, RowWire.EventRangeRow.parser(), wire -> {
-            StrictWire.present(wire.hasOldest(), "EventRangeRow.oldest");
-            StrictWire.present(wire.hasNewest(), "EventRangeRow.newest");
-            StrictWire.present(wire.hasBytes(), "EventRangeRow.bytes");
-            return new EventRows.Range(wire.getOldest(), wire.getNewest(), wire.getBytes());
-        });
+        return RowValues.read(
+                RowKeys.eventRange(),
+                value,
+                RowWire.EventRangeRow.parser(),
+                wire -> new EventRows.Range(wire.getOldest(), wire.getNewest(), wire.getBytes()));
     }
 
     static byte[] of(Event event) {
@@ -56,11 +54,6 @@ final class EventValues {
 
     static Event event(long sequence, byte[] value) {
         return RowValues.read(RowKeys.event(sequence), value, RowWire.EventRow.parser(), wire -> {
-            StrictWire.present(wire.hasIndex(), "EventRow.index");
-            StrictWire.present(wire.hasOrigin(), "EventRow.origin");
-            StrictWire.present(wire.hasKind(), "EventRow.kind");
-            StrictWire.present(wire.hasTopicCount(), "EventRow.topic_count");
-            StrictWire.present(wire.hasUnnamedTopics(), "EventRow.unnamed_topics");
             Event.Change change = new Event.Change(
                     EventKind.of(wire.getKind()),
                     wire.getBrokersList().stream().map(BrokerName::new).toList(),
@@ -83,9 +76,6 @@ final class EventValues {
     }
 
     private static Event.Replica fromWire(RowWire.EventMember wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasId(), "EventMember.id");
-        StrictWire.present(wire.hasAddress(), "EventMember.address");
         return new Event.Replica(new BrokerId(wire.getId()), new BrokerAddress(wire.getAddress()));
     }
 }

@@ -57,17 +57,14 @@ final class RowValues {
     }
 
     static AppliedPoint applied(byte[] value) {
-        return read(RowKeys.applied(), value, RowWire.AppliedRow.parser(), wire -> {
-            StrictWire.format(wire.hasFormat(), wire.getFormat(), FORMAT, "AppliedRow");
-            StrictWire.present(wire.hasIndex(), "AppliedRow.index");
-            StrictWire.present(wire.hasTerm(), "AppliedRow.term");
-            StrictWire.present(wire.hasDigestHigh(), "AppliedRow.digest_high");
-            StrictWire.present(wire.hasDigestLow(), "AppliedRow.digest_low");
-            return new AppliedPoint(
-                    new LogIndex(wire.getIndex()),
-                    new Term(wire.getTerm()),
-                    new StateDigest(wire.getDigestHigh(), wire.getDigestLow()));
-        });
+        return read(
+                RowKeys.applied(),
+                value,
+                RowWire.AppliedRow.parser(),
+                wire -> new AppliedPoint(
+                        new LogIndex(wire.getIndex()),
+                        new Term(wire.getTerm()),
+                        new StateDigest(wire.getDigestHigh(), wire.getDigestLow())));
     }
 
     static byte[] of(GroupRecord group) {
@@ -90,19 +87,21 @@ final class RowValues {
     }
 
     static GroupRecord group(byte[] key, byte[] value) {
-        return read(key, value, RowWire.GroupRow.parser(), wire -> {
-            StrictWire.present(wire.hasCluster(), "GroupRow.cluster");
-            StrictWire.present(wire.hasRevision(), "GroupRow.revision");
-            return new GroupRecord(
-                    RowKeys.groupName(key),
-                    new ClusterName(wire.getCluster()),
-                    new LogIndex(wire.getRevision()),
-                    wire.hasMask() ? mask(wire.getMask()) : null,
-                    StrictWire.flag(
-                            wire.hasMasterUnregistered(), wire.getMasterUnregistered(), "GroupRow.master_unregistered"),
-                    StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"),
-                    StrictWire.flag(wire.hasFollowsMaster(), wire.getFollowsMaster(), "GroupRow.follows_master"));
-        });
+        return read(
+                key,
+                value,
+                RowWire.GroupRow.parser(),
+                wire -> new GroupRecord(
+                        RowKeys.groupName(key),
+                        new ClusterName(wire.getCluster()),
+                        new LogIndex(wire.getRevision()),
+                        wire.hasMask() ? mask(wire.getMask()) : null,
+                        StrictWire.flag(
+                                wire.hasMasterUnregistered(),
+                                wire.getMasterUnregistered(),
+                                "GroupRow.master_unregistered"),
+                        StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"),
+                        StrictWire.flag(wire.hasFollowsMaster(), wire.getFollowsMaster(), "GroupRow.follows_master")));
     }
 
     private static RowWire.MaskValue toWire(GroupRecord.Mask mask) {
@@ -115,9 +114,6 @@ final class RowValues {
     }
 
     private static GroupRecord.Mask mask(RowWire.MaskValue wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasSince(), "MaskValue.since");
-        StrictWire.present(wire.hasSinceMillis(), "MaskValue.since_millis");
         return new GroupRecord.Mask(
                 new LogIndex(wire.getSince()),
                 wire.getSinceMillis(),
@@ -152,35 +148,26 @@ final class RowValues {
     }
 
     static ReplicaRecord replica(byte[] key, byte[] value) {
-        return read(key, value, RowWire.MemberRow.parser(), wire -> {
-            StrictWire.present(wire.hasCluster(), "MemberRow.cluster");
-            StrictWire.present(wire.hasAddress(), "MemberRow.address");
-            StrictWire.present(wire.hasEpoch(), "MemberRow.epoch");
-            StrictWire.present(wire.hasVersion(), "MemberRow.version");
-            StrictWire.present(wire.hasHeartbeatTimeoutMillis(), "MemberRow.heartbeat_timeout_millis");
-            StrictWire.present(wire.hasActingMaster(), "MemberRow.acting_master");
-            StrictWire.present(wire.hasRegisteredAtMillis(), "MemberRow.registered_at_millis");
-            return new ReplicaRecord(
-                    RowKeys.replicaKey(key),
-                    new ClusterName(wire.getCluster()),
-                    new BrokerAddress(wire.getAddress()),
-                    new Epoch(wire.getEpoch()),
-                    ValueCodec.fromWire(wire.getVersion()),
-                    wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
-                    wire.getHeartbeatTimeoutMillis(),
-                    ValueCodec.fromWire(wire.getActingMaster()),
-                    wire.hasZone() ? wire.getZone() : null,
-                    ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers()),
-                    wire.getRegisteredAtMillis(),
-                    wire.hasFence() ? fence(wire.getFence()) : null);
-        });
+        return read(
+                key,
+                value,
+                RowWire.MemberRow.parser(),
+                wire -> new ReplicaRecord(
+                        RowKeys.replicaKey(key),
+                        new ClusterName(wire.getCluster()),
+                        new BrokerAddress(wire.getAddress()),
+                        new Epoch(wire.getEpoch()),
+                        ValueCodec.fromWire(wire.getVersion()),
+                        wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
+                        wire.getHeartbeatTimeoutMillis(),
+                        ValueCodec.fromWire(wire.getActingMaster()),
+                        wire.hasZone() ? wire.getZone() : null,
+                        ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers()),
+                        wire.getRegisteredAtMillis(),
+                        wire.hasFence() ? fence(wire.getFence()) : null));
     }
 
     private static ReplicaRecord.Fence fence(RowWire.FenceValue wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasSince(), "FenceValue.since");
-        StrictWire.present(wire.hasSinceMillis(), "FenceValue.since_millis");
-        StrictWire.present(wire.hasCause(), "FenceValue.cause");
         return new ReplicaRecord.Fence(
                 new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
     }
@@ -224,7 +211,6 @@ final class RowValues {
 
     static Tombstone tombstone(byte[] key, byte[] value) {
         return read(key, value, RowWire.TombstoneRow.parser(), wire -> {
-            StrictWire.present(wire.hasSince(), "TombstoneRow.since");
             RowKeys.BrokerTopic what = RowKeys.brokerTopic(key);
             return new Tombstone(what.broker(), what.topic(), new LogIndex(wire.getSince()), judged(wire));
         });
@@ -247,10 +233,7 @@ final class RowValues {
     }
 
     static KvValue kv(byte[] key, byte[] value) {
-        return read(key, value, RowWire.KvRow.parser(), wire -> {
-            StrictWire.present(wire.hasValue(), "KvRow.value");
-            return new KvValue(wire.getValue());
-        });
+        return read(key, value, RowWire.KvRow.parser(), wire -> new KvValue(wire.getValue()));
     }
 
     static byte[] ofSetting(boolean on) {
@@ -274,18 +257,16 @@ final class RowValues {
     }
 
     static RouteChange.SettingPut setting(byte[] key, byte[] value) {
-        return read(key, value, RowWire.SettingRow.parser(), wire -> {
-            StrictWire.present(wire.hasOn(), "SettingRow.on");
-            return new RouteChange.SettingPut(RowKeys.setting(key), wire.getOn());
-        });
+        return read(
+                key,
+                value,
+                RowWire.SettingRow.parser(),
+                wire -> new RouteChange.SettingPut(RowKeys.setting(key), wire.getOn()));
     }
 
     private static SortedMap<BrokerId, DataVersion> judged(RowWire.TombstoneRow wire) {
         TreeMap<BrokerId, DataVersion> judged = new TreeMap<>();
         for (RowWire.MemberVersion replica : wire.getVersionsList()) {
-            StrictWire.known(replica);
-            StrictWire.present(replica.hasId(), "MemberVersion.id");
-            StrictWire.present(replica.hasVersion(), "MemberVersion.version");
             BrokerId id = new BrokerId(replica.getId());
             if (!judged.isEmpty() && judged.lastKey().compareTo(id) >= 0) {
                 throw new CommandFormatException("TombstoneRow.versions is not ascending");
@@ -297,9 +278,7 @@ final class RowValues {
 
     static <M extends Message, R> R read(byte[] key, byte[] value, Parser<M> parser, Function<M, R> reading) {
         try {
-            M wire = StrictWire.parse(parser, ByteBuffer.wrap(value), "row");
-            StrictWire.known(wire);
-            return reading.apply(wire);
+            return reading.apply(StrictWire.parse(parser, ByteBuffer.wrap(value), "row"));
         } catch (CommandFormatException | IllegalArgumentException unreadable) {
             throw unreadable(key, unreadable);
         }

@@ -35,19 +35,17 @@ final class SessionValues {
     }
 
     static SessionRecord session(byte[] key, byte[] value) {
-        return RowValues.read(key, value, RowWire.SessionRow.parser(), wire -> {
-            StrictWire.present(wire.hasUsed(), "SessionRow.used");
-            StrictWire.present(wire.hasLowest(), "SessionRow.lowest");
-            return new SessionRecord(
-                    RowKeys.session(key), new LogIndex(wire.getUsed()), wire.getLowest(), results(wire));
-        });
+        return RowValues.read(
+                key,
+                value,
+                RowWire.SessionRow.parser(),
+                wire -> new SessionRecord(
+                        RowKeys.session(key), new LogIndex(wire.getUsed()), wire.getLowest(), results(wire)));
     }
 
     private static SortedMap<Long, Outcome> results(RowWire.SessionRow wire) {
         TreeMap<Long, Outcome> results = new TreeMap<>();
         for (RowWire.WriteResult result : wire.getResultsList()) {
-            StrictWire.known(result);
-            StrictWire.present(result.hasSequence(), "WriteResult.sequence");
             if (!results.isEmpty() && results.lastKey() >= result.getSequence()) {
                 throw new CommandFormatException("SessionRow.results is not ascending");
             }
@@ -64,16 +62,10 @@ final class SessionValues {
     }
 
     private static Outcome outcome(RowWire.WriteApplied wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasIndex(), "WriteApplied.index");
-        StrictWire.present(wire.hasCount(), "WriteApplied.count");
         return new Outcome.Applied(new LogIndex(wire.getIndex()), wire.getCount());
     }
 
     private static Outcome outcome(RowWire.WriteRefused wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasReason(), "WriteRefused.reason");
-        StrictWire.present(wire.hasDetail(), "WriteRefused.detail");
         return new Outcome.Refused(Refusal.of(wire.getReason()), wire.getDetail());
     }
 }

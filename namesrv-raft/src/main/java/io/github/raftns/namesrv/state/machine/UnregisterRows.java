@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
-import io.github.raftns.namesrv.state.codec.StrictWire;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.row.RouteChange;
@@ -47,18 +46,16 @@ final class UnregisterRows {
     }
 
     static UnregisterRecord record(byte[] key, byte[] value) {
-        return RowValues.read(key, value, RowWire.UnregisterRow.parser(), wire -> {
-            StrictWire.present(wire.hasLast(), "UnregisterRow.last");
-            return new UnregisterRecord(RowKeys.slot(key), new LogIndex(wire.getLast()), closed(wire));
-        });
+        return RowValues.read(
+                key,
+                value,
+                RowWire.UnregisterRow.parser(),
+                wire -> new UnregisterRecord(RowKeys.slot(key), new LogIndex(wire.getLast()), closed(wire)));
     }
 
     private static SortedMap<Long, LogIndex> closed(RowWire.UnregisterRow wire) {
         SortedMap<Long, LogIndex> closed = new TreeMap<>();
         for (RowWire.ClosedRegistration each : wire.getClosedList()) {
-            StrictWire.known(each);
-            StrictWire.present(each.hasTimestamp(), "ClosedRegistration.timestamp");
-            StrictWire.present(each.hasIndex(), "ClosedRegistration.index");
             if (!closed.isEmpty() && closed.lastKey() >= each.getTimestamp()) {
                 throw new CommandFormatException("UnregisterRow.closed is not ascending");
             }

@@ -126,6 +126,14 @@ class HelloCodecTest {
     }
 
     @Test
+    void aMembershipThatLacksARequiredFieldIsRefused() {
+        PeerMessages.Hello.Builder wire = HelloCodec.toWire(EMPTY).toBuilder();
+        wire.getReportBuilder().getDiskBuilder().getMembershipBuilder().clearFeatureLevel();
+
+        assertThatThrownBy(() -> HelloCodec.helloOf(wire.build())).hasMessage("Membership.feature_level is missing");
+    }
+
+    @Test
     void aReportOfAnIntactDirectoryWithoutItsIdsIsRefused() {
         PeerMessages.Hello.Builder wire = HelloCodec.toWire(EMPTY).toBuilder();
         wire.getReportBuilder().getDiskBuilder().setCondition("INTACT");
