@@ -185,7 +185,8 @@ public final class RawFrame {
                 + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + "}";
     }
 
-    private static String quote(String text) {
+    /** Returns the text as a JSON string. */
+    static String quote(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int at = 0; at < text.length(); at++) {
             char next = text.charAt(at);

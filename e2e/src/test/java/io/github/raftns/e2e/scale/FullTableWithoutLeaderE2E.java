@@ -12,13 +12,12 @@ import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.RawRegistration;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,14 +29,12 @@ import org.junit.jupiter.api.Timeout;
 final class FullTableWithoutLeaderE2E {
     private static final int TOPICS = 4_000;
     private static final int BROKERS_MAX = 1_000;
-    private static final byte[] TABLE = IntStream.range(0, TOPICS)
-            .mapToObj(number -> """
-                    "topic-%d":{"order":false,"perm":6,"readQueueNums":4,"topicFilterType":"SINGLE_TAG",\
-                    "topicName":"topic-%<d","topicSysFlag":0,"writeQueueNums":4}""".formatted(number))
-            .collect(Collectors.joining(",", """
-                    {"filterServerList":[],"topicConfigSerializeWrapper":{\
-                    "dataVersion":{"counter":1,"timestamp":1},"topicConfigTable":{""", "}}}"))
-            .getBytes(StandardCharsets.UTF_8);
+    private static final byte[] TABLE = RawRegistration.of4(
+                    RawRegistration.dataVersion(1, 1),
+                    IntStream.range(0, TOPICS)
+                            .mapToObj(number -> RawRegistration.Topic.of("topic-" + number))
+                            .toList())
+            .bytes();
 
     @Test
     void everyRouteIsAnsweredBeforeDuringAndAfterTheLossOfTheMajority() throws Exception {

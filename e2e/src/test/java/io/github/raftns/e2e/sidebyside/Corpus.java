@@ -2,6 +2,7 @@ package io.github.raftns.e2e.sidebyside;
 
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.testkit.RawRegistration.Topic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,9 +101,9 @@ final class Corpus {
         Replica master = script.replica("C", "b", 0, 1001);
         Replica slave = script.replica("C", "b", 1, 1002);
         Replica other = script.replica("C", "b2", 0, 1003);
-        ReportedTopic first = ReportedTopic.of(script.name("T1"));
-        ReportedTopic second = ReportedTopic.of(script.name("T2")).permission(4);
-        ReportedTopic third = ReportedTopic.of(script.name("T3")).queues(8);
+        Topic first = Topic.of(script.name("T1"));
+        Topic second = Topic.of(script.name("T2")).permission(4);
+        Topic third = Topic.of(script.name("T3")).queues(8);
         script.add(master.register(Table.of(1, first, second))).reads("C", "T1", "T2", "T3");
         script.add(slave.register(Table.of(1, first, second, third))).reads("C", "T1", "T2", "T3");
         script.add(other.register(Table.of(1, first, third))).reads("C", "T1", "T2", "T3");
@@ -165,7 +166,7 @@ final class Corpus {
                 get.with("key", "k1"),
                 list);
         Replica master = script.replica("C", "b", 0, 1010);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         Ask order =
                 script.ask(Codes.PUT_KV).with("namespace", "ORDER_TOPIC_CONFIG").with("key", script.name("T1"));
         script.add(order.with("value", master.name() + ":4"), master.register(table), script.route("T1"))
@@ -183,9 +184,9 @@ final class Corpus {
     private static Section permissions(Script script) {
         Replica master = script.replica("C", "b", 0, 1020);
         Replica other = script.replica("C", "b2", 0, 1021);
-        ReportedTopic first = ReportedTopic.of(script.name("T1"));
-        ReportedTopic second = ReportedTopic.of(script.name("T2")).permission(4);
-        ReportedTopic third = ReportedTopic.of(script.name("T3")).permission(7);
+        Topic first = Topic.of(script.name("T1"));
+        Topic second = Topic.of(script.name("T2")).permission(4);
+        Topic third = Topic.of(script.name("T3")).permission(7);
         Ask wipe = script.ask(Codes.WIPE).with("brokerName", master.name());
         Ask add = script.ask(Codes.ADD_WRITE).with("brokerName", master.name());
         script.add(master.register(Table.of(1, first, second, third)), other.register(Table.of(1, first, second)));
@@ -199,8 +200,8 @@ final class Corpus {
     private static Section topics(Script script) {
         Replica master = script.replica("C", "b", 0, 1030);
         Replica other = script.replica("D", "b2", 0, 1031);
-        ReportedTopic first = ReportedTopic.of(script.name("T1"));
-        ReportedTopic second = ReportedTopic.of(script.name("T2"));
+        Topic first = Topic.of(script.name("T1"));
+        Topic second = Topic.of(script.name("T2"));
         Ask delete = script.ask(Codes.DELETE_TOPIC).with("topic", script.name("T1"));
         Ask put = script.ask(Codes.REGISTER_TOPIC).with("topic", script.name("T9"));
         script.add(master.register(Table.of(1, first, second)), other.register(Table.of(1, first, second)));
@@ -242,10 +243,10 @@ final class Corpus {
     private static Section restarts(Script script) {
         Replica master = script.replica("C", "b", 0, 1035);
         Replica slave = script.replica("C", "b", 1, 1036);
-        ReportedTopic ofBroker = ReportedTopic.of(master.name());
-        ReportedTopic ofCluster = ReportedTopic.of(master.cluster());
-        ReportedTopic kept = ReportedTopic.of(script.name("T1"));
-        Table before = Table.of(1, ofBroker, ofCluster, kept, ReportedTopic.of(script.name("T2")));
+        Topic ofBroker = Topic.of(master.name());
+        Topic ofCluster = Topic.of(master.cluster());
+        Topic kept = Topic.of(script.name("T1"));
+        Table before = Table.of(1, ofBroker, ofCluster, kept, Topic.of(script.name("T2")));
         Table after = Table.of(2, ofBroker, ofCluster, kept);
         return script.add(
                         master.register(before),
@@ -266,9 +267,9 @@ final class Corpus {
 
     private static Section unitFlags(Script script) {
         Replica master = script.replica("C", "b", 0, 1040);
-        List<ReportedTopic> topics = new ArrayList<>();
+        List<Topic> topics = new ArrayList<>();
         for (int flags = 0; flags <= 4; flags++) {
-            topics.add(ReportedTopic.of(script.name("T" + flags)).flags(flags));
+            topics.add(Topic.of(script.name("T" + flags)).flags(flags));
         }
         return script.add(master.register(Table.of(1, topics)))
                 .reads("C", "T0", "T1", "T2", "T3", "T4")
@@ -280,9 +281,7 @@ final class Corpus {
         Replica slave = script.replica("C", "b", 1, 1051);
         Replica second = script.replica("C", "b", 2, 1052);
         Table table = Table.of(
-                1,
-                ReportedTopic.of(script.name("T1")),
-                ReportedTopic.of(script.name("T2")).permission(4));
+                1, Topic.of(script.name("T1")), Topic.of(script.name("T2")).permission(4));
         for (boolean substituted : List.of(false, true)) {
             script.setting("supportActingMaster", substituted);
             for (String acting : List.of("true", "false")) {
@@ -308,7 +307,7 @@ final class Corpus {
         Replica here = script.replica("C", "b", 0, 1060);
         Replica there = script.replica("C", "b2", 0, 1061);
         Replica anywhere = script.replica("C", "b3", 0, 1062);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         script.add(
                 here.register(table).with("__ZONE_NAME", "z1"),
                 there.register(table).with("__ZONE_NAME", "z2"),
@@ -331,7 +330,7 @@ final class Corpus {
 
     private static Section mappings(Script script) {
         Replica master = script.replica("C", "b", 0, 1070);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         return script.add(
                         master.register(table.mapping(List.of(script.name("T1")))),
                         script.route("T1"),
@@ -352,9 +351,7 @@ final class Corpus {
     private static Section bodies(Script script) {
         Replica master = script.replica("C", "b", 0, 1080);
         Table table = Table.of(
-                1,
-                ReportedTopic.of(script.name("T1")),
-                ReportedTopic.of(script.name("T2")).queues(7));
+                1, Topic.of(script.name("T1")), Topic.of(script.name("T2")).queues(7));
         Ask good = master.register(table);
         String json = new String(good.body().toByteArray(), StandardCharsets.UTF_8);
         byte[] zlib = master.registerCompressed(table).body().toByteArray();
@@ -395,16 +392,14 @@ final class Corpus {
                     script.form());
             String topic = "T" + odd.get(at);
             script.add(
-                    master.register(
-                            Table.of(1, ReportedTopic.of(script.name(topic)), ReportedTopic.of(script.name("T")))),
+                    master.register(Table.of(1, Topic.of(script.name(topic)), Topic.of(script.name("T")))),
                     script.route(topic),
                     script.route(topic).with("acceptStandardJsonOnly", "true"),
                     master.group(),
                     script.ask(Codes.CLUSTER_TOPICS).with("cluster", master.cluster()));
         }
         String overlong = "x".repeat(600);
-        Table withInvalidNames = Table.of(
-                1, ReportedTopic.of(""), ReportedTopic.of(script.name(overlong)), ReportedTopic.of(script.name("T")));
+        Table withInvalidNames = Table.of(1, Topic.of(""), Topic.of(script.name(overlong)), Topic.of(script.name("T")));
         script.add(script.replica("C", "b", 0, 1120).register(withInvalidNames), script.route(overlong));
         return script.reads("C", "T").end();
     }
@@ -425,7 +420,7 @@ final class Corpus {
             Replica replica = new Replica(name, name, 0, "127.9.0.1:" + (1300 + at), script.version(), script.form());
             script.add(namedSo(script, name));
             script.add(replica.group(), replica.heartbeat(), replica.queryVersion(Table.of(1)), replica.unregister());
-            script.add(replica.register(Table.of(1, ReportedTopic.of(name), ReportedTopic.of(script.name("T")))));
+            script.add(replica.register(Table.of(1, Topic.of(name), Topic.of(script.name("T")))));
             script.add(namedSo(script, name));
             script.add(replica.group(), replica.queryVersion(Table.of(1)));
             if (!name.endsWith(
@@ -458,7 +453,7 @@ final class Corpus {
 
     private static Section claims(Script script) {
         Replica first = script.replica("C", "b", 0, 1201);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         // another address for the same id
         script.add(first.register(table), first.at("127.9.0.1:1202").register(table))
                 .reads("C", "T1");
@@ -478,8 +473,7 @@ final class Corpus {
         script.add(first.at("127.9.0.1:1202").unregister(), first.unregister()).reads("C", "T1");
         // a single topic at first
         Replica lonely = script.replica("C", "b2", 0, 1203);
-        script.add(lonely.register(Table.of(1, ReportedTopic.of(script.name("T1")))))
-                .reads("C", "T1");
+        script.add(lonely.register(Table.of(1, Topic.of(script.name("T1"))))).reads("C", "T1");
         script.add(lonely.unregister()).reads("C", "T1");
         // one name in two clusters
         Replica elsewhere = script.replica("D", "b", 1, 1204);
@@ -494,7 +488,7 @@ final class Corpus {
     private static Section configuration(Script script) {
         Ask update = script.ask(Codes.UPDATE_CONFIG);
         Replica master = script.replica("C", "b", 0, 1300);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         script.add(script.ask(Codes.READ_CONFIG), update, update.body("\n"), update.body("# nothing"));
         for (String locked : List.of("kvConfigPath", "configStorePath", "rocketmqHome", "configBlackList")) {
             script.add(update.body(locked + "=/x\n"));
@@ -521,7 +515,7 @@ final class Corpus {
                 .add(master.register(table))
                 .setting("deleteTopicWithBrokerRegistration", true)
                 .add(
-                        master.register(Table.of(2, table.topics().get(0), ReportedTopic.of(script.name("T3")))),
+                        master.register(Table.of(2, table.topics().get(0), Topic.of(script.name("T3")))),
                         script.route("T1"),
                         script.route("T2"),
                         script.route("T3"))
@@ -542,7 +536,7 @@ final class Corpus {
     /** Fields that are there but cannot be what they should. */
     private static Section wrongFields(Script script) {
         Replica master = script.replica("C", "b", 0, 1400);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         Ask register = master.register(table);
         return script.add(
                         register.with("brokerId", "x"),
@@ -568,7 +562,7 @@ final class Corpus {
     /** What stock takes as it is, null keys in its tables included; since nobody reads them here, once is enough to clear them away. */
     private static Section missingFields(Script script) {
         Replica master = script.replica("C", "b", 0, 1500);
-        Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
+        Table table = Table.of(1, Topic.of(script.name("T1")), Topic.of(script.name("T2")));
         for (int code : List.of(
                 Codes.GET_KV,
                 Codes.DELETE_KV,

@@ -7,6 +7,7 @@ import io.github.raftns.e2e.sidebyside.SimulatedBroker.Config;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Mode;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Store;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.RawRegistration.Topic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,8 +115,7 @@ final class RandomOperations {
     private void putTopic(SimulatedGroup group) throws IOException, InterruptedException {
         Optional<SimulatedBroker> master = group.replica(MASTER);
         if (master.isPresent()) {
-            ReportedTopic topic =
-                    ReportedTopic.of(pick(topics)).queues(1 + random.nextInt(8)).permission(pick(List.of(2, 4, 6, 6)));
+            Topic topic = Topic.of(pick(topics)).queues(1 + random.nextInt(8)).permission(pick(List.of(2, 4, 6, 6)));
             log(group, "the master gets " + topic);
             master.get().put(topic);
             group.noteTopics();
@@ -213,7 +213,7 @@ final class RandomOperations {
 
     /** Starts a master that raftns must recognise as a new process, perhaps with fewer topics or a lower version. */
     private void startMaster(SimulatedGroup group, HostPort address) throws IOException, InterruptedException {
-        NavigableMap<String, ReportedTopic> table = new TreeMap<>(group.store().topics());
+        NavigableMap<String, Topic> table = new TreeMap<>(group.store().topics());
         if (random.nextBoolean()) {
             topics.stream().filter(topic -> random.nextInt(3) == 0).forEach(table::remove);
         }

@@ -1,6 +1,7 @@
 package io.github.raftns.e2e.sidebyside;
 
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.testkit.RawRegistration.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -168,8 +169,7 @@ final class RandomSequence {
             String topic = topic();
             // Whether a repeated table brings the topic back depends on the time, which is left to BrokerScenario.
             reported.values()
-                    .removeIf(table ->
-                            table.topics().stream().map(ReportedTopic::name).anyMatch(topic::equals));
+                    .removeIf(table -> table.topics().stream().map(Topic::name).anyMatch(topic::equals));
             return plain(Codes.DELETE_TOPIC).with("topic", topic);
         }
         if (draw < 87) {
@@ -266,10 +266,10 @@ final class RandomSequence {
      * own. With mappings of masters alone.
      */
     private Table table(Replica replica) {
-        List<ReportedTopic> topics = new ArrayList<>();
+        List<Topic> topics = new ArrayList<>();
         for (int topic = 0; topic < TOPICS; topic++) {
             if (random.nextInt(3) == 0) {
-                topics.add(ReportedTopic.of(prefix + "T" + topic)
+                topics.add(Topic.of(prefix + "T" + topic)
                         .queues(1 + random.nextInt(8))
                         .permission(List.of(2, 4, 6, 7).get(random.nextInt(4)))
                         .flags(topic % 4)); // the same at every broker: stock looks at any one of them

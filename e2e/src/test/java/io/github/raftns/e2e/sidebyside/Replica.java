@@ -14,11 +14,11 @@ record Replica(String cluster, String name, long id, String address, ClientVersi
         return identified(Codes.REGISTER_BROKER)
                 .with("haServerAddr", address + "1")
                 .with("compressed", "false")
-                .body(table.json(version, name));
+                .body(table.body(version, name).json());
     }
 
     Ask registerCompressed(Table table) {
-        EncodedBody body = table.compressed(version, name);
+        EncodedBody body = EncodedBody.owning(table.body(version, name).compressed());
         CRC32 sum = new CRC32();
         sum.update(body.buffer());
         return identified(Codes.REGISTER_BROKER)

@@ -2,6 +2,7 @@ package io.github.raftns.e2e.sidebyside;
 
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.RawRegistration.Topic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ final class SimulatedBroker {
     record Config(String cluster, String name, ClientVersion release, Mode mode, boolean actingMaster) {}
 
     /** Holds what a broker keeps on its disk. */
-    record Store(long version, NavigableMap<String, ReportedTopic> topics) {
+    record Store(long version, NavigableMap<String, Topic> topics) {
         Store {
             topics = new TreeMap<>(topics);
         }
@@ -41,7 +42,7 @@ final class SimulatedBroker {
     private final Config config;
     private final BrokerListener listener;
     private final Connections connections = new Connections();
-    private final NavigableMap<String, ReportedTopic> topics = new TreeMap<>();
+    private final NavigableMap<String, Topic> topics = new TreeMap<>();
     private Replica replica;
     private long version;
 
@@ -74,7 +75,7 @@ final class SimulatedBroker {
     }
 
     /** Creates or changes a topic, and reports that topic alone. */
-    void put(ReportedTopic topic) throws IOException, InterruptedException {
+    void put(Topic topic) throws IOException, InterruptedException {
         topics.put(topic.name(), topic);
         version++;
         report(List.of(topic));
@@ -116,7 +117,7 @@ final class SimulatedBroker {
     }
 
     void register() throws IOException, InterruptedException {
-        List<ReportedTopic> rest = List.copyOf(topics.values());
+        List<Topic> rest = List.copyOf(topics.values());
         if (config.mode() == Mode.SPLIT) {
             while (rest.size() >= CHUNK_TOPICS) {
                 report(rest.subList(0, CHUNK_TOPICS));
@@ -170,7 +171,7 @@ final class SimulatedBroker {
         return replica.queryVersion(Table.of(version));
     }
 
-    private void report(List<ReportedTopic> some) throws IOException, InterruptedException {
+    private void report(List<Topic> some) throws IOException, InterruptedException {
         Ask ask = replica.register(Table.of(version, some));
         if (config.release().is5()) {
             ask = ask.with("enableActingMaster", Boolean.toString(config.actingMaster()));

@@ -2,6 +2,7 @@ package io.github.raftns.e2e.sidebyside;
 
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Config;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Store;
+import io.github.raftns.testkit.RawRegistration.Topic;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -36,9 +37,9 @@ final class SimulatedGroup {
     SimulatedGroup(Servers servers, Config config, List<String> topics) {
         this.servers = servers;
         this.config = config;
-        NavigableMap<String, ReportedTopic> table = new TreeMap<>();
-        ownTopics().forEach(topic -> table.put(topic, ReportedTopic.of(topic).permission(7)));
-        topics.forEach(topic -> table.put(topic, ReportedTopic.of(topic)));
+        NavigableMap<String, Topic> table = new TreeMap<>();
+        ownTopics().forEach(topic -> table.put(topic, Topic.of(topic).permission(7)));
+        topics.forEach(topic -> table.put(topic, Topic.of(topic)));
         this.disk = new Store(FIRST_VERSION, table);
     }
 

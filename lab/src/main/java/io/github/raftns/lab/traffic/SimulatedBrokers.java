@@ -5,6 +5,7 @@ import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawRegistration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -39,6 +40,7 @@ public final class SimulatedBrokers {
     private static final int REGISTER = 103;
     private static final int DATA_VERSION = 322;
     private static final int HEARTBEAT = 904;
+    private static final String VERSION = RawRegistration.dataVersion(1, 0, 1);
     private static final int FIRST_BEATS_PER_SECOND = 100;
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -121,28 +123,21 @@ public final class SimulatedBrokers {
         Map<String, String> fields = new TreeMap<>(fields(name, address, cluster));
         fields.put("haServerAddr", address);
         fields.put("compressed", "false");
-        String body = "{\"filterServerList\":[],\"topicConfigSerializeWrapper\":{\"dataVersion\":" + version()
-                + ",\"topicConfigTable\":{\"of-" + name + "\":{\"order\":false,\"perm\":6,\"readQueueNums\":4,"
-                + "\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"of-" + name
-                + "\",\"topicSysFlag\":0,\"writeQueueNums\":4}}}}";
-        return RawClient.frame(REGISTER, fields, body.getBytes(StandardCharsets.UTF_8));
+        RawRegistration body = RawRegistration.of4(VERSION, List.of(RawRegistration.Topic.of("of-" + name)));
+        return RawClient.frame(REGISTER, fields, body.bytes());
     }
 
     private static byte[] beat(int number, byte[] registration, String address, String cluster) {
         Map<String, String> fields = fields(cluster + "-" + number, address, cluster);
         return switch (number % 3) {
             case 0 -> registration;
-            case 1 -> RawClient.frame(DATA_VERSION, fields, version().getBytes(StandardCharsets.UTF_8));
+            case 1 -> RawClient.frame(DATA_VERSION, fields, VERSION.getBytes(StandardCharsets.UTF_8));
             default -> RawClient.frame(HEARTBEAT, fields);
         };
     }
 
     private static Map<String, String> fields(String name, String address, String cluster) {
         return Map.of("brokerName", name, "brokerAddr", address, "clusterName", cluster, "brokerId", "0");
-    }
-
-    private static String version() {
-        return "{\"counter\":1,\"stateVersion\":0,\"timestamp\":1}";
     }
 
     private void serve(SelectionKey key) {

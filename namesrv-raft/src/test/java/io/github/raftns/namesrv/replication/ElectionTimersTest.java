@@ -2,11 +2,12 @@ package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ElectionTimersTest {
-    private final ManualTimers time = new ManualTimers();
+    private final ManualTime time = new ManualTime();
     private Duration extraTimeout = Duration.ZERO;
     private final ElectionTimers timers = new ElectionTimers(next -> extraTimeout = next, time);
 

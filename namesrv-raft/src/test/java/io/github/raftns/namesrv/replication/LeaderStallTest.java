@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.FaultReporter;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class LeaderStallTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final ManualTimers time = new ManualTimers();
+    private final ManualTime time = new ManualTime();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger handed = new AtomicInteger();
     private final WatchedSection logWrites = new WatchedSection();

@@ -28,6 +28,7 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class LogProposerTest {
             new ReplicationLimits(1 << 20, 2 << 20, 8, 1, 8, 8, 4, 1 << 20, 1 << 20, 1_024, 1_000);
 
     private final List<Task> log = new ArrayList<>();
-    private final ManualTimers timers = new ManualTimers();
+    private final ManualTime timers = new ManualTime();
     private int level = Membership.NEWEST_FEATURE_LEVEL;
     private final LogProposer proposer = proposer(ONE_AT_A_TIME);
 

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class SnapshotTriggerTest {
-    private final ManualTimers timers = new ManualTimers();
+    private final ManualTime timers = new ManualTime();
     private long index;
     private long bytes;
     private LogIndex snapshot = LogIndex.NONE;

@@ -4,10 +4,11 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.testkit.RawRegistration;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Builds {@code REGISTER_BROKER} requests (code 103) as 5.x brokers do, without the parts that a NameServer ignores.
@@ -33,12 +34,14 @@ public final class RegistrationRequests {
 
     /** @param mappingTimestamp which differs at every repeat and means nothing */
     public static String body(Brokers broker, long mappingTimestamp) {
-        String topics =
-                broker.topics().stream().map(RegistrationRequests::topic).collect(Collectors.joining(","));
-        return "{\"filterServerList\":[],\"topicConfigSerializeWrapper\":{\"dataVersion\":" + version(broker.version())
-                + ",\"mappingDataVersion\":{\"counter\":0,\"stateVersion\":0,\"timestamp\":" + mappingTimestamp
-                + "},\"topicConfigTable\":{" + topics + "},\"topicQueueMappingDetailMap\":{},"
-                + "\"topicQueueMappingInfoMap\":{}}}";
+        DataVersion version = broker.version();
+        return RawRegistration.of5(
+                        RawRegistration.dataVersion(version.counter(), version.stateVersion(), version.timestamp()),
+                        broker.topics().stream()
+                                .map(RegistrationRequests::topic)
+                                .toList(),
+                        mappingTimestamp)
+                .json();
     }
 
     /** Returns the master's address that the reply to a slave's registration names. */
@@ -46,16 +49,16 @@ public final class RegistrationRequests {
         return Optional.ofNullable(reply.extFields()).map(fields -> fields.get("masterAddr"));
     }
 
-    private static String version(DataVersion version) {
-        return "{\"counter\":" + version.counter() + ",\"stateVersion\":" + version.stateVersion() + ",\"timestamp\":"
-                + version.timestamp() + "}";
-    }
-
-    private static String topic(ReportedTopic topic) {
-        String attributes = topic.mark() == null ? "" : "\"" + topic.mark().attribute() + "\":\"" + topic.mark() + "\"";
-        return "\"" + topic.name() + "\":{\"attributes\":{" + attributes
-                + "},\"order\":false,\"perm\":6,\"readQueueNums\":"
-                + topic.config().readQueues() + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + topic.name()
-                + "\",\"topicSysFlag\":0,\"writeQueueNums\":" + topic.config().writeQueues() + "}";
+    private static RawRegistration.Topic topic(ReportedTopic topic) {
+        Map<String, String> attributes = topic.mark() == null
+                ? Map.of()
+                : Map.of(topic.mark().attribute(), topic.mark().toString());
+        return new RawRegistration.Topic(
+                topic.name().value(),
+                topic.config().readQueues(),
+                topic.config().writeQueues(),
+                6,
+                0,
+                attributes);
     }
 }

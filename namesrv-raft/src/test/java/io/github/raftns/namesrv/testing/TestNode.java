@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import com.alipay.sofa.jraft.util.timer.Timer;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
@@ -8,6 +9,8 @@ import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.NodeCore;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
 import io.github.raftns.namesrv.request.ClusterAdministration;
@@ -27,6 +30,8 @@ import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.message.Extensions;
@@ -36,27 +41,40 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.testing.ManualTime;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.time.WallClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
- * Runs the {@link NodeCore} of n1 as the leader, on manual time and without a network. It samples the lag of its event
- * loop, and its other periodic tasks run only if a test starts them.
+ * Runs a {@link NodeCore} on manual time and an {@link InMemoryLog}, without a network. The test says which node leads.
+ *
+ * <p>A node that stands alone is n1 and leads, and scripts answer for its peers and brokers. It samples the lag of its
+ * event loop, and its other periodic tasks run only if a test starts them. Nodes that {@link #startMember} starts share
+ * their time and their log, and run all their tasks.
  */
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));
 
     public static final ProposalLimits UNLIMITED = new ProposalLimits(Long.MAX_VALUE, Long.MAX_VALUE);
 
+    public static final List<Member> MEMBERS = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
+
     /** Ordinal of RocketMQ 5.3.3. */
     private static final int VERSION = 479;
 
-    public final InMemoryLog log = new InMemoryLog();
-    public final ManualTime time = new ManualTime();
+    /** Connects a node to the log, to its peers and to the brokers' addresses. */
+    public record Links(
+            Proposer proposer, Forwarder forwarder, FailoverPeers failoverPeers, NodeCore.BrokerConnections brokers) {}
+
+    public final InMemoryLog log;
+    public final ManualTime time;
     public final ManualWorkers workers = new ManualWorkers();
     public final LeadershipWatch leadership = new LeadershipWatch();
     public final ScriptedForwarder forwarder = new ScriptedForwarder();
@@ -75,8 +93,8 @@ public final class TestNode {
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
-    public final RefusalLog refusals = new RefusalLog(time);
-    public final AccessControl access = new AccessControl(AccessPolicy.NONE, Nodes.N1.id(), time, refusals);
+    public final RefusalLog refusals;
+    public final AccessControl access;
     public ClusterAdministration admin = (request, sender) -> {
         throw new AssertionError("no cluster command is expected");
     };
@@ -87,6 +105,10 @@ public final class TestNode {
 
     public final RequestRouter router;
 
+    private final List<Timers.Timer> periodicTasks = new ArrayList<>();
+    private int periodicTasksBeforePortsOpened;
+    private boolean ended;
+
     public TestNode() {
         this(AdmissionLimits.DEFAULT);
     }
@@ -96,34 +118,49 @@ public final class TestNode {
     }
 
     public TestNode(AdmissionLimits admissionLimits, long tableBytesMax) {
+        NodeCore.Config config = new NodeCore.Config(
+                new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", MEMBERS, 0, 0),
+                Optional.empty(),
+                WithoutQuorum.KEEP_ROUTES,
+                LivenessLimits.DEFAULT,
+                HandlerLimits.DEFAULT,
+                new ProposalLimits(Long.MAX_VALUE, tableBytesMax),
+                admissionLimits,
+                WatchLimits.DEFAULT,
+                BodyLimits.defaults());
+        InMemoryLog ownLog = new InMemoryLog();
+        this(config, new ManualTime(), ownLog, ownLog.views(), TestNode::scriptedLinks);
+        log.publishThrough(core);
         leadership.publish(Nodes.leads(Nodes.N1, 1));
+        time.every(EventLoopLagMonitor.INTERVAL, eventLoopLag::sample); // or the node would seem to lag
+    }
+
+    private TestNode(
+            NodeCore.Config config,
+            ManualTime time,
+            InMemoryLog log,
+            RouteViewHolder views,
+            Function<TestNode, Links> linksOf) {
+        this.time = time;
+        this.log = log;
+        refusals = new RefusalLog(time);
+        access = new AccessControl(AccessPolicy.NONE, config.node().self().id(), time, refusals);
         NodeMetrics metrics = new NodeMetrics(registry);
-        List<Member> members = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
+        Links links = linksOf.apply(this);
         core = new NodeCore(
-                new NodeCore.Config(
-                        new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", members, 0, 0),
-                        Optional.empty(),
-                        WithoutQuorum.KEEP_ROUTES,
-                        LivenessLimits.DEFAULT,
-                        HandlerLimits.DEFAULT,
-                        new ProposalLimits(Long.MAX_VALUE, tableBytesMax),
-                        admissionLimits,
-                        WatchLimits.DEFAULT,
-                        BodyLimits.defaults()),
+                config,
                 new NodeCore.Raft(
-                        log.views(),
+                        views,
                         leadership,
                         this::leaderAge,
-                        () -> members,
-                        log,
+                        () -> MEMBERS,
+                        links.proposer(),
                         barrier,
-                        forwarder,
-                        (member, call, timeout) -> CompletableFuture.completedStage(Optional.empty()),
+                        links.forwarder(),
+                        links.failoverPeers(),
                         log::snapshot),
-                NodeCores.threads(time, time, workers, loop),
-                new NodeCore.BrokerConnections(prober, new RememberedPaths(), (address, notice, timeout) -> {
-                    throw new AssertionError("no notice is expected");
-                }),
+                NodeCores.threads(time, new ProcessTimers(), workers, loop),
+                links.brokers(),
                 metrics,
                 new NodeCore.Interceptor() {
                     @Override
@@ -131,13 +168,11 @@ public final class TestNode {
                         return activity.passingOnTo(real);
                     }
                 });
-        log.publishThrough(core);
         proposals = core.proposals();
         liveness = core.liveness();
         isolation = core.isolation();
         pauseDetector = core.pauses();
         eventLoopLag = core.loopLag();
-        time.every(EventLoopLagMonitor.INTERVAL, eventLoopLag::sample); // or the node would seem to lag
         router = core.remotingRouter(
                 new Administration(
                         access,
@@ -146,6 +181,42 @@ public final class TestNode {
                         (request, sender) -> admin.handle(request, sender),
                         audit),
                 metrics);
+    }
+
+    /**
+     * Starts one of the {@link #MEMBERS} on the log's present state. The caller passes the later entries to its core,
+     * and publishes who leads.
+     */
+    public static TestNode startMember(Member self, ManualTime time, InMemoryLog log, Links links) {
+        NodeCore.Config config =
+                NodeCores.config(self, MEMBERS, WithoutQuorum.AUTO, LivenessLimits.DEFAULT, HandlerLimits.DEFAULT);
+        TestNode node = new TestNode(config, time, log, new RouteViewHolder(), _ -> links);
+        node.core.reset(log.views().view().at(), log.reads());
+        node.core.start();
+        node.periodicTasksBeforePortsOpened = node.periodicTasks.size();
+        node.core.portsOpened();
+        return node;
+    }
+
+    private Links scriptedLinks() {
+        return new Links(
+                log,
+                forwarder,
+                (member, call, timeout) -> CompletableFuture.completedStage(Optional.empty()),
+                new NodeCore.BrokerConnections(prober, new RememberedPaths(), (address, notice, timeout) -> {
+                    throw new AssertionError("no notice is expected");
+                }));
+    }
+
+    public int periodicTasksSincePortsOpened() {
+        return periodicTasks.size() - periodicTasksBeforePortsOpened;
+    }
+
+    /** Ends the node's process, so that none of its timers runs again. */
+    public void end() {
+        ended = true;
+        periodicTasks.forEach(Timers.Timer::cancel);
+        leadership.publish(Nodes.noLeader(Integer.MAX_VALUE));
     }
 
     public RecordedCall ask(Request request) {
@@ -244,5 +315,29 @@ public final class TestNode {
             throw fault;
         }
         return leaderAgeMillis;
+    }
+
+    /** Runs tasks on the test's time until the process ends. */
+    private final class ProcessTimers implements Timers, WallClock {
+        @Override
+        public Timer after(Duration delay, Runnable task) {
+            return time.after(delay, () -> {
+                if (!ended) {
+                    task.run();
+                }
+            });
+        }
+
+        @Override
+        public Timer every(Duration delay, Runnable task) {
+            Timer timer = time.every(delay, task);
+            periodicTasks.add(timer);
+            return timer;
+        }
+
+        @Override
+        public long millis() {
+            return time.millis();
+        }
     }
 }

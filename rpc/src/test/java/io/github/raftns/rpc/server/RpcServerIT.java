@@ -20,6 +20,7 @@ import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.CapturedLog;
 import io.github.raftns.testkit.RawFrame;
 import io.github.raftns.testkit.RawPeer;
+import io.github.raftns.testkit.RawRegistration;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
@@ -162,15 +163,9 @@ class RpcServerIT {
 
     @Test
     void bigRegistrationIsDecodedFromTheReceiveBufferWithinHandle() throws IOException {
-        StringBuilder topics = new StringBuilder();
-        for (int i = 0; i < 20_000; i++) {
-            topics.append(i == 0 ? "" : ",")
-                    .append("\"t")
-                    .append(i)
-                    .append("\":{\"topicName\":\"t")
-                    .append(i);
-            topics.append("\",\"perm\":6,\"readQueueNums\":8,\"writeQueueNums\":8}");
-        }
+        List<RawRegistration.Topic> topics = IntStream.range(0, 20_000)
+                .mapToObj(number -> RawRegistration.Topic.of("t" + number).queues(8))
+                .toList();
         RegistrationBodyDecoder bodies = new RegistrationBodyDecoder(BodyLimits.defaults());
         AtomicReference<TopicTable> seen = new AtomicReference<>();
         server = RpcServer.bind(
@@ -193,7 +188,8 @@ class RpcServerIT {
                     1,
                     0,
                     "{\"brokerName\":\"b\",\"brokerAddr\":\"a:1\",\"clusterName\":\"c\",\"brokerId\":\"0\"}",
-                    "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{" + topics + "}}}"));
+                    RawRegistration.of4(RawRegistration.dataVersion(1, 1), topics)
+                            .json()));
 
             assertThat(peer.read().headerText()).contains("\"code\":0");
             assertThat(seen.get().topics()).hasSize(20_000);

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.replication.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ class AppliedIndexesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final List<Runnable> completions = new ArrayList<>();
-    private final ManualTimers timers = new ManualTimers();
+    private final ManualTime timers = new ManualTime();
     private final AppliedIndexes indexes = new AppliedIndexes(completions::add, timers, 3);
 
     private CompletableFuture<Void> await(long index) {

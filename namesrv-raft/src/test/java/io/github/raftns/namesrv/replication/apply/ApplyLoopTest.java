@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.FailingStores;
-import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.namesrv.replication.RecordingListener;
 import io.github.raftns.namesrv.replication.SampleCommands;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
@@ -26,6 +25,7 @@ import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
@@ -53,7 +53,7 @@ class ApplyLoopTest {
     private final FaultReporter faults = new FaultReporter();
     private final DigestHistory digests = new DigestHistory();
     private final List<Runnable> completions = new ArrayList<>();
-    private final ManualTimers timers = new ManualTimers();
+    private final ManualTime timers = new ManualTime();
     private ReplicatedState state;
     private ApplyLoop loop;
 

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** How old this node's last contact with a leader is. */
 class LeaderContactTest {
-    private final ManualTimers time = new ManualTimers();
+    private final ManualTime time = new ManualTime();
     private final AtomicBoolean leading = new AtomicBoolean();
     private final AtomicReference<LogIndex> applied = new AtomicReference<>(new LogIndex(10));
     private final LeaderContact contact = new LeaderContact(time, leading::get, applied::get, Duration.ofSeconds(2));

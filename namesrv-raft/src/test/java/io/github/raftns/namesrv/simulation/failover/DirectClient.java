@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation.failover;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.Request;
@@ -32,7 +33,7 @@ final class DirectClient implements NodeClient {
 
     private final FailoverWorld world;
     private final ModelBroker broker;
-    private final Map<ScriptedNode, TestPeer> connections = new HashMap<>();
+    private final Map<TestNode, TestPeer> connections = new HashMap<>();
 
     DirectClient(FailoverWorld world, ModelBroker broker) {
         this.world = world;
@@ -46,7 +47,7 @@ final class DirectClient implements NodeClient {
 
     @Override
     public CompletionStage<FailoverReply> send(FailoverRequest request) {
-        List<ScriptedNode> nodes = world.reachableFrom(broker);
+        List<TestNode> nodes = world.reachableFrom(broker);
         return nodes.isEmpty()
                 ? new CompletableFuture<>()
                 : anyOf(nodes)
@@ -76,7 +77,7 @@ final class DirectClient implements NodeClient {
 
     @Override
     public CompletionStage<SortedMap<BrokerId, BrokerAddress>> memberGroup() {
-        List<ScriptedNode> reached = world.reachableFrom(broker);
+        List<TestNode> reached = world.reachableFrom(broker);
         BrokerName name = broker.group.name;
         return reached.isEmpty()
                 ? new CompletableFuture<>()
@@ -89,21 +90,20 @@ final class DirectClient implements NodeClient {
     /** A node that the broker does not reach keeps its end open. */
     @Override
     public void closeConnections() {
-        for (ScriptedNode node : world.reachableFrom(broker)) {
+        for (TestNode node : world.reachableFrom(broker)) {
             node.core.failover().disconnected(broker.connection());
-            Optional.ofNullable(connections.get(node))
-                    .ifPresent(peer -> node.remotingPort.closed(peer, new Ending(true)));
+            Optional.ofNullable(connections.get(node)).ifPresent(peer -> node.router.closed(peer, new Ending(true)));
         }
         connections.clear();
     }
 
-    private CompletionStage<Response> call(ScriptedNode node, Request request) {
+    private CompletionStage<Response> call(TestNode node, Request request) {
         RecordedCall call = new RecordedCall(HEADER, request, connections.computeIfAbsent(node, this::connect));
-        node.remotingPort.handle(call);
+        node.router.handle(call);
         return call.whenAnswered();
     }
 
-    private TestPeer connect(ScriptedNode node) {
+    private TestPeer connect(TestNode node) {
         TestPeer peer = new TestPeer(broker.connection());
         peer.whenAsked(() -> {
             boolean answers = broker.state == ModelBroker.State.RUNNING
@@ -111,7 +111,7 @@ final class DirectClient implements NodeClient {
                     && world.reachableFrom(broker).contains(node);
             peer.answers(answers ? PeerAnswer.ANSWERED : PeerAnswer.SILENT);
         });
-        node.remotingPort.opened(peer);
+        node.router.opened(peer);
         return peer;
     }
 

@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.state.row.FailoverGroup.Roles;
 import io.github.raftns.namesrv.state.view.TouchedTopics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -110,7 +111,7 @@ class FailoverScenariosTest extends GroupScenario {
     @Test
     void noTimerOfFailoverRunsUntilThereIsAGroup() {
         FailoverWorld empty = new FailoverWorld(new Random(1));
-        ScriptedNode node = empty.unlessHung(Nodes.N1).orElseThrow();
+        TestNode node = empty.unlessHung(Nodes.N1).orElseThrow();
 
         assertThat(node.periodicTasksSincePortsOpened()).isZero();
 

@@ -1,9 +1,14 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import static io.github.raftns.namesrv.testing.TestNode.MEMBERS;
+
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.namesrv.node.NodeCore;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LivenessMessages;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
@@ -12,6 +17,7 @@ import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.Origin;
@@ -20,6 +26,11 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReport;
+import io.github.raftns.namesrv.wire.LivenessWire.HeartbeatReportResult;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessQuery;
+import io.github.raftns.namesrv.wire.LivenessWire.LivenessReply;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -29,42 +40,37 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/**
- * Runs three real nodes on one state machine, with modelled brokers. The test says which node leads.
- */
+/** Connects three {@link TestNode}s to each other and to modelled brokers. The test says which node leads. */
 final class FailoverWorld extends ModelWorld {
     static final BrokerName NAME = new BrokerName("a");
-    static final List<Member> MEMBERS = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
     static final int NO_LEADER = -1;
 
     final ManualTime time = new ManualTime();
     final List<String> notified = new ArrayList<>();
 
     InMemoryLog log;
-
-    /** How long ago the followers were last known to be up to date. */
-    long followerAgeMillis;
 
     boolean keptConnectionsAreSilent;
 
@@ -80,9 +86,7 @@ final class FailoverWorld extends ModelWorld {
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
 
-    private final Queue<Runnable> tasksOfEventLoops = new ArrayDeque<>();
-    private boolean eventLoopsLag;
-    private final List<ScriptedNode> nodes = new ArrayList<>();
+    private final List<TestNode> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
 
     private final Map<Member, RememberedPaths> storedProofs = new HashMap<>();
@@ -141,7 +145,7 @@ final class FailoverWorld extends ModelWorld {
 
     /** The nodes keep their state, and forget all that they have heard. */
     void restartNodes() {
-        nodes.forEach(ScriptedNode::end);
+        nodes.forEach(TestNode::end);
         nodes.clear();
         MEMBERS.forEach(this::startNode);
 
@@ -168,26 +172,23 @@ final class FailoverWorld extends ModelWorld {
             public void keepOnly(Set<BrokerAddress> addresses) {}
         };
         RememberedPaths proofs = storedProofs.computeIfAbsent(member, first -> new RememberedPaths());
-        nodes.add(new ScriptedNode(
-                this, member, new DelayedLog(), new NodeCore.BrokerConnections(prober, proofs, this::notice)));
+        Peers peers = new Peers();
+        NodeCore.BrokerConnections brokers = new NodeCore.BrokerConnections(prober, proofs, this::notice);
+        nodes.add(TestNode.startMember(member, time, log, new TestNode.Links(new DelayedLog(), peers, peers, brokers)));
     }
 
     /** Lets time pass in which the nodes measure that their event loops are behind. */
     void passWithLag(long millis) {
-        eventLoopsLag = true;
+        nodes.forEach(node -> node.loop.pause());
         pass(millis);
-        eventLoopsLag = false;
-        while (!tasksOfEventLoops.isEmpty()) {
-            tasksOfEventLoops.remove().run();
-        }
+        nodes.forEach(node -> node.loop.resume());
     }
 
-    void runOnEventLoop(Runnable task) {
-        if (eventLoopsLag) {
-            tasksOfEventLoops.add(task);
-        } else {
-            task.run();
-        }
+    /** Sets how long ago the present followers were last known to be up to date. */
+    void ageFollowers(long millis) {
+        nodes.stream()
+                .filter(node -> !node.leadership.current().isLeader())
+                .forEach(node -> node.leaderAgeMillis = millis);
     }
 
     /** At their next start, the nodes do not know that any address has answered them. */
@@ -195,7 +196,7 @@ final class FailoverWorld extends ModelWorld {
         storedProofs.clear();
     }
 
-    Optional<ScriptedNode> unlessHung(Member member) {
+    Optional<TestNode> unlessHung(Member member) {
         return hung.contains(member) ? Optional.empty() : Optional.of(nodes.get(MEMBERS.indexOf(member)));
     }
 
@@ -246,7 +247,7 @@ final class FailoverWorld extends ModelWorld {
         hung.add(MEMBERS.get(former));
     }
 
-    List<ScriptedNode> reachableFrom(ModelBroker broker) {
+    List<TestNode> reachableFrom(ModelBroker broker) {
         return IntStream.range(0, MEMBERS.size())
                 .filter(node -> !broker.cutFrom.contains(node) && !hung.contains(MEMBERS.get(node)))
                 .mapToObj(nodes::get)
@@ -311,6 +312,53 @@ final class FailoverWorld extends ModelWorld {
                     ? history.propose(command, origin, term)
                     : after(Duration.ofMillis(commitMillis), () -> command)
                             .thenCompose(late -> history.propose(late, origin, term));
+        }
+    }
+
+    /** Calls the other nodes, each of which replies soon unless it hangs. */
+    private final class Peers implements Forwarder, FailoverPeers {
+        @Override
+        public CompletionStage<Outcome> forward(Member leader, LeaderRequest request, Duration timeout) {
+            return call(
+                    leader,
+                    timeout,
+                    new Outcome.Unknown("no reply"),
+                    node -> node.proposals().handle(request));
+        }
+
+        @Override
+        public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
+            return call(
+                    leader,
+                    timeout,
+                    LivenessMessages.NOT_ACCEPTED,
+                    node -> CompletableFuture.completedStage(node.proposals().handleReport(report)));
+        }
+
+        @Override
+        public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+            return call(
+                    member,
+                    timeout,
+                    Optional.empty(),
+                    node -> node.liveness().handleQuery(query).thenApply(Optional::of));
+        }
+
+        @Override
+        public CompletionStage<Optional<FailoverAnswer>> callFailover(
+                Member member, FailoverCall call, Duration timeout) {
+            return call(
+                    member,
+                    timeout,
+                    Optional.empty(),
+                    node -> node.failover().answer(call).thenApply(Optional::of));
+        }
+
+        private <T> CompletionStage<T> call(
+                Member to, Duration timeout, T otherwise, Function<NodeCore, CompletionStage<T>> request) {
+            return unlessHung(to)
+                    .map(callee -> soon(() -> callee.core).thenCompose(request))
+                    .orElseGet(() -> after(timeout, () -> otherwise));
         }
     }
 }

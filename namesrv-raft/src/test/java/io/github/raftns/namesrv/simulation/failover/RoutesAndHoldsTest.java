@@ -104,7 +104,7 @@ class RoutesAndHoldsTest extends GroupScenario {
     @Test
     void aFollowerThatMayBeStaleNamesNoControllerAndAnswersNoPollItself() {
         assertThat(world.node(1).isAvailable()).isTrue();
-        world.followerAgeMillis = 5_000;
+        world.ageFollowers(5_000);
         assertThat(world.node(1).isAvailable()).isFalse();
         assertThat(code(Kind.READ, 0)).isZero();
 
