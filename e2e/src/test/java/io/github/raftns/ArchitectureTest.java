@@ -196,9 +196,12 @@ class ArchitectureTest {
         only(in("namesrv.node.."), RAFT);
     }
 
+    /** The liveness messages have no codec, and the rules read them as they are. */
     @Test
-    void onlyTheCodecsKnowTheMessagesOfTheLogAndTheRaftPort() {
-        only(in("namesrv.state.[codec|machine]", "namesrv.replication.[peer|disk]"), in("namesrv.wire"));
+    void onlyTheCodecsKnowTheMessagesOfTheLogAndTheLifecycle() {
+        only(
+                in("namesrv.state.[codec|machine]", "namesrv.replication.[peer|disk]"),
+                in("namesrv.wire").and(not(nameMatching(".*\\.LivenessWire(\\$.*)?"))));
     }
 
     @Test
