@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
  * @param callsMax the most calls in flight; a further call fails at once
  * @param cacheBytesMax the approximate heap limit of the route cache
  * @param callbacks runs what depends on the client's futures, and the listeners of broker registrations. By default the
- *     client has threads of its own for them, on which they may block. With {@code Runnable::run} they run on the
+ *     client starts a virtual thread for each, on which it may block. With {@code Runnable::run} they run on the
  *     threads that serve the connections, which is the quickest and must never block. The same holds for a pool with a
  *     caller-runs policy
  * @param listeners receive changes of leader and node health

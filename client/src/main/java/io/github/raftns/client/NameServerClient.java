@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>The client owns its connections, one event loop thread, one timer thread, a few threads that resolve host names,
- * and the threads on which listeners and callbacks run. Those may block, and do not share the common pool.
+ * and the virtual threads on which listeners and callbacks run. Those may block, and do not share the common pool.
  */
 public final class NameServerClient extends NameServer implements AutoCloseable {
     private final ClientComponents components;
