@@ -77,6 +77,7 @@
                   <artifact>io.github.raftns:raftns-rpc</artifact>
                   <excludes>
                     <exclude>io/github/raftns/rpc/log/**</exclude>
+                    <exclude>io/github/raftns/rpc/model/FileText.class</exclude>
                     <exclude>io/github/raftns/rpc/offline/**</exclude>
                   </excludes>
                 </filter>

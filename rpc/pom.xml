@@ -91,6 +91,12 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For FileText, whose users bring it. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- For rpc.log, whose users bring it. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>

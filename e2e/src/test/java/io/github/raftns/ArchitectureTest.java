@@ -3,6 +3,7 @@ package io.github.raftns;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -90,6 +91,7 @@ class ArchitectureTest {
             new Library("io.micrometer..", "the client's metrics", in("client.observe")),
             new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
             new Library("ch.qos.logback..", "the log of a process", in("namesrv.node", "rpc.log")),
+            new Library("org.apache.commons.io..", "byte-order marks", simpleName("FileText")),
             new Library("org.yaml.snakeyaml..", "key files", in("cli.command")),
             new Library("picocli..", "command lines", in("namesrv.node", "cli", "cli.command..")));
 

@@ -25,6 +25,7 @@ class NsArgumentsTest {
                 "status --nonsense | --nonsense",
                 "frobnicate | frobnicate",
                 "status --address 9876 | '9876' is not host:port",
+                "status --address a:1\uff1bb:2 | the list 'a:1\uff1bb:2' has a full-width separator",
                 "status --address ; | the list ';' is empty",
                 "status --address 127.0.0.1:99999 | port 99999 is not in 1..65535",
                 "status --address dns:///here:x | 'here:x' is not host:port",

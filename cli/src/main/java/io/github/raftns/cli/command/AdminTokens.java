@@ -4,7 +4,9 @@ import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.inspect.HiddenCallers;
+import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Lookalikes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -30,11 +32,15 @@ public final class AdminTokens {
 
     static AdminToken read(Path file) throws CliFailure {
         String advice = "give a copy of admin-token from a node's data directory";
-        String token = TextFile.read(file, "token file", TOKEN_BYTES_MAX, advice)
-                .text()
-                .strip();
-        if (token.isEmpty() || token.lines().count() > 1) {
-            throw new CliFailure(file + " does not hold a token; " + advice);
+        FileText text = TextFile.read(file, "token file", TOKEN_BYTES_MAX, advice);
+        String token = text.text().strip();
+        if (!token.matches("\\p{Graph}+")) {
+            String problem = text.isCertain(token)
+                    ? Lookalikes.firstIn(token)
+                            .map(name -> ", since it has " + name)
+                            .orElse("")
+                    : ", since it is not UTF-8";
+            throw new CliFailure(file + " does not hold a token" + problem + "; " + advice);
         }
         return new AdminToken(token);
     }

@@ -2,109 +2,119 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.model.FileText;
+import io.github.raftns.rpc.model.Lookalikes;
+import java.io.StringReader;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.yaml.snakeyaml.DumperOptions;
+import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.representer.Representer;
-import org.yaml.snakeyaml.resolver.Resolver;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.scanner.ScannerException;
 
 /**
  * Reads an access key and its secret from a file like RocketMQ's {@code conf/tools.yml}, so that one file serves both
- * {@code ns} and {@code mqadmin}. It accepts YAML or JSON with the two keys, and falls back to lines of the form
- * {@code key=value} or {@code key:value}. No error message quotes a line, since it may hold the secret.
+ * {@code ns} and {@code mqadmin}. It accepts YAML, and hence JSON. A value such as {@code 0123} or {@code no} stays
+ * text, as in the access policy. No error message quotes a line, since it may hold the secret.
  */
 final class CredentialsFile {
     private static final int BYTES_MAX = 64 << 10;
-    private static final List<String> KEYS = List.of("accessKey", "secretKey");
-    private static final Pattern SKIPPED = Pattern.compile("[\\h\\x1a]*(#.*|---\\h*)?");
+    private static final String EXPECTED =
+            "expected 'accessKey: NAME' or 'secretKey: SECRET' in YAML, with a space after the colon";
 
-    /** The groups are the name, and the value in double quotes, in single quotes or in none. */
-    private static final Pattern LINE =
-            Pattern.compile("\\h*([\\w.-]+)\\h*[:=]\\h*+(?:\"([^\"\\\\]+)\"|'([^']+)'|([^\"'#].*?))(?:\\h+#.*|\\h*)");
+    /** SnakeYAML refuses a tab before a value, and silently takes a no-break or ideographic space for a part of it. */
+    private static final String BLANKS_AROUND_VALUE =
+            "(?m)(?<=(access|secret)Key:)\\h++|[\\h&&[^ \\t]]++(?=\\h*+(#|$))";
 
-    private static final String BLANKS_AROUND_VALUE = "(?m)(?<=Key:)[\\h&&[^ \\t]]++|[\\h&&[^ \\t]]++(?=\\h*+(#|$))";
+    private final Path file;
+    private final FileText text;
 
-    private CredentialsFile() {}
+    private CredentialsFile(Path file, FileText text) {
+        this.file = file;
+        this.text = text;
+    }
 
     static Credentials read(Path file) throws CliFailure {
-        FileText text = TextFile.read(file, "credentials file", BYTES_MAX, "give one like RocketMQ's tools.yml");
-        // YAML would take a no-break or an ideographic space for a part of the value.
-        Map<String, String> values = fromYaml(text.text().replaceAll(BLANKS_AROUND_VALUE, " "));
-        if (values.size() < KEYS.size()) {
-            values = fromLines(file, text.text().lines().toList());
+        CredentialsFile content = new CredentialsFile(
+                file, TextFile.read(file, "credentials file", BYTES_MAX, "give one like RocketMQ's tools.yml"));
+        List<NodeTuple> entries = content.entries();
+        return new Credentials(content.value(entries, "accessKey"), content.value(entries, "secretKey"));
+    }
+
+    private List<NodeTuple> entries() throws CliFailure {
+        LoaderOptions options = new LoaderOptions();
+        options.setMergeOnCompose(true);
+        Node document;
+        try {
+            document = new Yaml(options).compose(new StringReader(text.text().replaceAll(BLANKS_AROUND_VALUE, " ")));
+        } catch (MarkedYAMLException wrong) {
+            // The scanner notices an unclosed quote or a missing colon only later, and its context is where that began.
+            boolean began = wrong instanceof ScannerException && wrong.getContextMark() != null;
+            throw notYaml(line(began ? wrong.getContextMark() : wrong.getProblemMark()));
+        } catch (ReaderException control) {
+            String upToIt = text.text().substring(0, text.text().indexOf(control.getCodePoint()) + 1);
+            throw notYaml(upToIt.lines().count());
+        } catch (YAMLException beyondLimits) {
+            throw new CliFailure(file + ": " + EXPECTED);
         }
-        for (String key : KEYS) {
-            if (!values.containsKey(key)) {
-                throw new CliFailure(file + " has no line '" + key + ": ...'; add one");
-            }
-            if (!text.isCertain(values.get(key))) {
-                throw new CliFailure(file + ": " + key + " " + TextFile.NOT_UNICODE);
-            }
-        }
-        return new Credentials(values.get(KEYS.get(0)), values.get(KEYS.get(1)));
+        return switch (document) {
+            case null -> List.of();
+            case MappingNode mapping -> mapping.getValue();
+            default -> throw notYaml(line(document.getStartMark()));
+        };
     }
 
     /** If a key is repeated, its last value counts, as it does for mqadmin. */
-    private static Map<String, String> fromYaml(String text) {
-        LoaderOptions options = new LoaderOptions();
-        options.setWarnOnDuplicateKeys(false);
-        DumperOptions unused = new DumperOptions();
-        Object document;
-        try {
-            document = new Yaml(
-                            new SafeConstructor(options), new Representer(unused), unused, options, new TextResolver())
-                    .load(text);
-        } catch (YAMLException | IllegalArgumentException notYaml) {
-            return Map.of(); // The YAML error would quote the line. fromLines reports the line's number instead.
-        }
-        Map<String, String> values = new HashMap<>();
-        for (String key : KEYS) {
-            if (document instanceof Map<?, ?> entries && entries.get(key) instanceof String value && !value.isBlank()) {
-                values.put(key, value);
-            }
-        }
-        return values;
-    }
-
-    /** Keeps a secret such as {@code 0123} or {@code no} as a string, as the access policy does. */
-    private static final class TextResolver extends Resolver {
-        @Override
-        protected void addImplicitResolvers() {
-            addImplicitResolver(Tag.MERGE, MERGE, "<");
-        }
-    }
-
-    private static Map<String, String> fromLines(Path file, List<String> lines) throws CliFailure {
-        Map<String, String> values = new HashMap<>();
-        for (int number = 1; number <= lines.size(); number++) {
-            String line = lines.get(number - 1);
-            if (SKIPPED.matcher(line).matches()) {
-                continue;
-            }
-            Matcher entry = LINE.matcher(line);
-            if (!entry.matches() || value(entry).isBlank()) {
-                throw new CliFailure(file + ":" + number + ": expected 'accessKey: NAME' or 'secretKey: SECRET'");
-            }
-            values.put(entry.group(1), value(entry));
-        }
-        return values;
-    }
-
-    private static String value(Matcher entry) {
-        return Stream.of(entry.group(2), entry.group(3), entry.group(4))
-                .filter(Objects::nonNull)
+    private String value(List<NodeTuple> entries, String key) throws CliFailure {
+        NodeTuple entry = entries.reversed().stream()
+                .filter(each -> each.getKeyNode() instanceof ScalarNode name
+                        && name.getValue().equals(key))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> mistyped(Long.MAX_VALUE)
+                        .orElseGet(() -> new CliFailure(file + " has no line '" + key + ": ...'; add one")));
+        int line = line(entry.getKeyNode().getStartMark());
+        if (!(entry.getValueNode() instanceof ScalarNode value)
+                || value.getValue().isBlank()) {
+            throw new CliFailure(file + ":" + line + ": " + EXPECTED);
+        }
+        if (!text.isCertain(value.getValue())) {
+            throw new CliFailure(file + ":" + line + ": " + key + " " + TextFile.NOT_UNICODE);
+        }
+        Optional<String> first =
+                value.isPlain() ? Lookalikes.firstIn(value.getValue().substring(0, 1)) : Optional.empty();
+        if (first.isPresent()) {
+            throw new CliFailure(file + ":" + line + ": " + key + " begins with " + first.get()
+                    + "; remove it, or put the value in plain quotes to keep it");
+        }
+        return value.getValue();
+    }
+
+    private CliFailure notYaml(long line) {
+        return mistyped(line).orElseGet(() -> new CliFailure(file + ":" + line + ": " + EXPECTED));
+    }
+
+    /** Looks for the cause of a failure up to this line, because YAML takes a line without a plain colon for text. */
+    private Optional<CliFailure> mistyped(long lastLine) {
+        List<String> lines = text.text().lines().limit(lastLine).toList();
+        for (int number = 1; number <= lines.size(); number++) {
+            String line = lines.get(number - 1).replaceFirst("(^|\\h)#.*", "");
+            Optional<String> problem =
+                    text.isCertain(line) ? Lookalikes.problem(line) : Optional.of(TextFile.NOT_UNICODE);
+            if (problem.isPresent()) {
+                return Optional.of(new CliFailure(file + ":" + number + ": the line " + problem.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int line(Mark place) {
+        return place.getLine() + 1;
     }
 }

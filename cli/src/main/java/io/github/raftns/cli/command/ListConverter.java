@@ -21,7 +21,7 @@ public abstract class ListConverter<T> implements ITypeConverter<List<T>> {
 
     @Override
     public final List<T> convert(String text) {
-        List<String> items = ListText.items(text);
+        List<String> items = Converters.converted(text, ListText::items);
         if (items.isEmpty()) {
             throw new TypeConversionException("the list '" + text + "' is empty");
         }

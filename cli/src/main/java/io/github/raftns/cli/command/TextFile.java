@@ -44,11 +44,7 @@ public final class TextFile {
     }
 
     public static FileText decode(byte[] content, String file) throws CliFailure {
-        FileText decoded =
-                FileText.decode(content).orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
-        // A byte of an unknown encoding must not count as a blank, the end of a line or a control character.
-        String text = decoded.unicode() ? decoded.text() : decoded.text().replaceAll("\\P{ASCII}", "\ufffd");
-        return new FileText(text.replaceFirst("^\\x{feff}", ""), decoded.unicode());
+        return FileText.decode(content).orElseThrow(() -> new CliFailure(file + " " + FileText.NOT_TEXT));
     }
 
     private static CliFailure unreadable(String file, String kind, IOException cause) {

@@ -50,10 +50,12 @@ public final class Spread {
 
     /** A broker's name may itself contain a blank or a comma. */
     private static Stream<BrokerName> namesIn(BrokerName typed, Placement placement) {
-        List<String> items = ListText.items(typed.value());
-        return placement.knows(typed) || items.isEmpty()
-                ? Stream.of(typed)
-                : items.stream().map(BrokerName::new);
+        try {
+            List<String> items = placement.knows(typed) ? List.of() : ListText.items(typed.value());
+            return items.isEmpty() ? Stream.of(typed) : items.stream().map(BrokerName::new);
+        } catch (IllegalArgumentException mistyped) {
+            throw new TopicsFailure(mistyped.getMessage());
+        }
     }
 
     private RouteGroup requireTarget(RouteGroup target) {

@@ -22,9 +22,9 @@ class CredentialsFileTest {
     @ValueSource(
             strings = {
                 "# Licensed to somebody\n\naccessKey: ops\nsecretKey: a#b:c\n",
-                "\ufeff---\r\nsecretKey : \"a#b:c\" # since May\r\n  accessKey:'ops'",
+                "\ufeff---\r\nsecretKey : \"a#b:c\" # since May\r\naccessKey: 'ops'",
                 "accessKey:\u00a0ops\u00a0\nsecretKey: a#b:c\u3000# pasted\n",
-                "accessKey=ops   # the team's\nsecretKey=a#b:c \n"
+                "accessKey: ops   # the team's\uff0cmine\nsecretKey:\ta#b:c \n"
             })
     void readsTheKeyAsPeopleWriteIt(String text) throws IOException, CliFailure {
         assertThat(CredentialsFile.read(file(text))).isEqualTo(new Credentials("ops", "a#b:c"));
@@ -36,6 +36,14 @@ class CredentialsFileTest {
             accessKey: ops;hunter2                                 | tools.yml:2: expected
             accessKey: ops;secretKey:                              | tools.yml:2: expected
             accessKey: ops;secretKey: "hunter2                     | tools.yml:2: expected
+            accessKey=ops;secretKey=hunter2                        | tools.yml:1: expected
+            accessKey: ops;secretKey:hunter2                       | tools.yml:2: expected
+            secretKey: "hunter2";  accessKey: ops                  | tools.yml:2: expected
+            accessKey: ops;secretKey: [hunter2]                    | tools.yml:2: expected
+            accessKey\uff1aops;secretKey: hunter2                  | tools.yml:1: the line has a full-width separator
+            accessKey: ops;secretKey\uff1ahunter2                  | tools.yml:2: the line has a full-width separator
+            accessKey: ops;secretKey: \u201chunter2\u201d          | tools.yml:2: secretKey begins with a curly quote
+            accessKey: ops;secretKey: hunter2;\u001a;              | tools.yml:3: the line has a Ctrl-Z
             """)
     void aWrongFileIsRefusedWithoutShowingItsText(String lines, String message) {
         assertThatThrownBy(() -> CredentialsFile.read(file(lines.replace(';', '\n'))))
@@ -57,7 +65,7 @@ class CredentialsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16", "UTF-16LE", "GBK"})
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "GBK"})
     void readsTheEncodingsThatANodeReadsAndKeepsDigitsAsText(String encoding) throws IOException, CliFailure {
         Path file = Files.writeString(
                 file(""), "accessKey: no\nsecretKey: 0123 # \u7ba1\u7406\u5458\n", Charset.forName(encoding));
@@ -66,11 +74,24 @@ class CredentialsFileTest {
     }
 
     @Test
+    void plainQuotesKeepACurlyOne() throws IOException, CliFailure {
+        assertThat(CredentialsFile.read(file("accessKey: ops\nsecretKey: '\u201ca'")))
+                .isEqualTo(new Credentials("ops", "\u201ca"));
+    }
+
+    @Test
+    void utf16NeedsItsMark() throws IOException {
+        Path file = Files.writeString(file(""), "accessKey: ops\nsecretKey: a\n", Charset.forName("UTF-16LE"));
+
+        assertThatThrownBy(() -> CredentialsFile.read(file)).hasMessageContaining("without a byte-order mark");
+    }
+
+    @Test
     void aSecretInAnUnknownEncodingIsNotGuessed() throws IOException {
         Path file = Files.writeString(file(""), "accessKey: ops\nsecretKey: \u7ba1\u7406\n", Charset.forName("GBK"));
 
         assertThatThrownBy(() -> CredentialsFile.read(file))
-                .hasMessageContaining("secretKey has other characters than ASCII");
+                .hasMessageContaining("tools.yml:2: secretKey has other characters than ASCII");
     }
 
     private Path file(String text) throws IOException {

@@ -1,60 +1,52 @@
 package io.github.raftns.rpc.model;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
- * Holds the text of a file whose encoding is not declared. Nodes and {@code ns} read all files that users write with
- * it.
+ * Holds the text of a file that a user has written, read as UTF-8 unless a byte-order mark names UTF-16 or UTF-32.
+ * Nodes and {@code ns} use it and bring Commons IO for it, whereas the Java client does neither.
  *
- * @param text may begin with a byte-order mark
- * @param unicode false if the file is in an encoding such as GBK or Latin-1. These cannot be told apart, so each byte
- *     is then one character, and only the ASCII characters are certain.
+ * @param text without the byte-order mark
+ * @param unicode false if some bytes could not be decoded, as in GBK or Latin-1. Such a file may still be read if they
+ *     stand in comments. Other bytes may have been decoded by chance, so each character outside ASCII is then U+FFFD.
  */
 public record FileText(String text, boolean unicode) {
-    private static final List<Charset> WIDE =
-            List.of(Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
+    /** Follows the name of a file for which {@link #decode} returns empty. */
+    public static final String NOT_TEXT =
+            "is not text, or is UTF-16 or UTF-32 without a byte-order mark; save it as UTF-8";
 
-    private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
-
-    /** Returns empty if the bytes are not text. */
+    /** Returns empty if the text would have a zero character. */
     public static Optional<FileText> decode(byte[] bytes) {
-        String narrow = new String(bytes, ISO_8859_1);
-        if (narrow.indexOf(0) < 0) {
-            return Optional.of(strictly(bytes, UTF_8)
-                    .map(text -> new FileText(text, true))
-                    .orElseGet(() -> new FileText(narrow.replace(UTF_8_BOM, ""), false)));
+        try (BOMInputStream in = BOMInputStream.builder()
+                .setByteArray(bytes)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
+                .get()) {
+            Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
+            byte[] content = in.readAllBytes();
+            String text = new String(content, charset);
+            boolean unicode = Arrays.equals(text.getBytes(charset), content);
+            return text.indexOf(0) >= 0
+                    ? Optional.empty()
+                    : Optional.of(new FileText(unicode ? text : text.replaceAll("\\P{ASCII}", "\ufffd"), unicode));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        // Only UTF-16 and UTF-32 have zero bytes. With or without a byte-order mark, the right one yields ASCII at the
-        // start.
-        return WIDE.stream()
-                .flatMap(charset -> strictly(bytes, charset).stream())
-                .filter(text ->
-                        text.indexOf(0) < 0 && (text.isEmpty() || text.charAt(0) == '\ufeff' || text.charAt(0) < 128))
-                .findFirst()
-                .map(text -> new FileText(text, true));
     }
 
     /** Returns whether a part of the text means the same in whichever encoding the file may be. */
     public boolean isCertain(String part) {
         return unicode || part.chars().allMatch(character -> character < 128);
-    }
-
-    /** Returns empty if the bytes are not valid in the encoding. */
-    private static Optional<String> strictly(byte[] bytes, Charset charset) {
-        try {
-            return Optional.of(
-                    charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException otherEncoding) {
-            return Optional.empty();
-        }
     }
 }

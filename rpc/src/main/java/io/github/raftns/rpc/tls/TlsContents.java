@@ -4,11 +4,13 @@ import io.github.raftns.rpc.model.ShellText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Holds the bytes of the TLS files at one moment. Changes are detected by comparing these bytes, so modification times
@@ -17,6 +19,8 @@ import java.util.Optional;
 record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> trusted) {
     /** The size limit of a file. It guards against a device or a log that is configured by mistake. */
     private static final int FILE_BYTES_MAX = 1 << 20;
+
+    private static final Pattern WIDE_PEM = Pattern.compile("B\0+E\0+G\0+I\0+N");
 
     static TlsContents read(TlsFiles files, boolean verifyClients) throws TlsFault {
         Optional<ByteBuffer> trusted = verifyClients && files.trusted().isPresent()
@@ -44,6 +48,9 @@ record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> truste
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
             if (bytes.length > FILE_BYTES_MAX) {
                 throw new TlsFault(named + ": has more than the " + FILE_BYTES_MAX + " bytes expected at most");
+            }
+            if (WIDE_PEM.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+                throw new TlsFault(named + ": is UTF-16 or UTF-32, which PEM does not allow; save it as UTF-8");
             }
             return ByteBuffer.wrap(bytes);
         } catch (NoSuchFileException missing) {

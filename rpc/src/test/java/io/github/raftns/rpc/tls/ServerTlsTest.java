@@ -7,6 +7,7 @@ import io.github.raftns.rpc.testing.PemFiles;
 import io.github.raftns.rpc.tls.ServerTls.Look;
 import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -113,6 +114,13 @@ class ServerTlsTest {
                     .hasMessageStartingWith("the.key " + key + ": holds no private key")
                     .hasMessageNotContaining("\n");
         }
+    }
+
+    @Test
+    void aFileInUtf16IsRefusedWithThatCause() throws IOException {
+        Files.writeString(key, Files.readString(key), StandardCharsets.UTF_16);
+
+        assertThatThrownBy(() -> ServerTls.load(settings())).hasMessageStartingWith("the.key " + key + ": is UTF-16");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.FileText;
+import io.github.raftns.rpc.model.Lookalikes;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -32,8 +34,8 @@ final class AddressFile {
     private static final String FORM = "NAME REGISTERED OUTER, such as: broker-a 10.0.0.5:10911 mq.example.com:30911";
     private static final Pattern COMMENT = Pattern.compile("(?s)(^|\\h)#.*");
 
-    /** Concatenated files can have a byte-order mark or an end-of-file mark on any line. */
-    private static final Pattern WORD = Pattern.compile("[^\\h\\v\\x{feff}\\x1a]+");
+    /** Concatenated files can have a byte-order mark on any line. */
+    private static final Pattern WORD = Pattern.compile("[^\\h\\v\\x{feff}]+");
 
     private static final Pattern LISTED_ID = Pattern.compile("-?\\d+|" + AddressListCommand.ABSENT);
 
@@ -92,7 +94,11 @@ final class AddressFile {
             boolean hasNoMapping = words.isEmpty()
                     || words.equals(AddressListCommand.COLUMNS)
                     || (isListed && words.get(3).equals(AddressListCommand.NONE));
-            if (words.size() == 3) {
+            Optional<String> mistyped =
+                    text.isCertain(content) ? Lookalikes.problem(content) : Optional.of(TextFile.NOT_UNICODE);
+            if (mistyped.isPresent()) {
+                addProblem(place.problem("the line " + mistyped.get()));
+            } else if (words.size() == 3) {
                 add(words, place, "on line ");
             } else if (isListed && words.size() == 4 && !hasNoMapping) {
                 add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ");
@@ -117,7 +123,10 @@ final class AddressFile {
             brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8))
                     .list("brokers");
         } catch (IOException malformed) {
-            throw new CliFailure(name + " is not the JSON of 'ns address list': " + JsonProblem.of(malformed));
+            String cause = Lookalikes.firstIn(text.text())
+                    .map(found -> "; the file has " + found)
+                    .orElse("");
+            throw new CliFailure(name + " is not the JSON of 'ns address list': " + JsonProblem.of(malformed) + cause);
         }
         for (int number = 1; number <= brokers.size(); number++) {
             JsonObject broker = brokers.get(number - 1);

@@ -40,6 +40,9 @@ class AddressFileTest {
                 "b x in:2 mq:2 | expected NAME REGISTERED OUTER",
                 "b in mq:2 | the registered address 'in' is not",
                 "b in:2 mq | the outer address 'mq' is malformed",
+                "\u201cb\u201d in:2 mq:2 | the line has a curly quote",
+                "b\uff0cin:2\uff0cmq:2 | the line has a full-width separator",
+                "b in:2\u001a mq:2 | the line has a Ctrl-Z",
                 "a in:1 mq:2 | a at in:1 is also on line 1"
             })
     void aWrongLineIsNamed(String line, String problem) throws Exception {
@@ -85,6 +88,12 @@ class AddressFileTest {
         assertThatThrownBy(
                         () -> AddressFile.read(write("{'brokers':[{'name':'a','registered':'in:1','outter':'mq:1'}]}")))
                 .hasMessageContaining("entry 1: the outer address '' is malformed");
+    }
+
+    @Test
+    void aFullWidthSeparatorInJsonIsNamed() {
+        assertThatThrownBy(() -> AddressFile.read(write("{\n\"brokers\"\uff1a[]}")))
+                .hasMessageContainingAll("at line 2", "has a full-width separator");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.Lookalikes;
 import io.github.raftns.rpc.model.Printable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,9 @@ final class PolicyLines {
         try {
             return Optional.ofNullable(line).map(given -> parser.apply(ValueText.strip(given.text())));
         } catch (IllegalArgumentException wrong) {
-            throw fault(line, "has a wrong value; expected " + form);
+            String cause =
+                    Lookalikes.firstIn(line.text()).map(name -> " with " + name).orElse("");
+            throw fault(line, "has a wrong value" + cause + "; expected " + form);
         }
     }
 

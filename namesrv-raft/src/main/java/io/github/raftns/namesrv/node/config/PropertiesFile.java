@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.rpc.model.FileText;
+import io.github.raftns.rpc.model.Lookalikes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,14 +21,13 @@ import java.util.regex.Pattern;
 /**
  * Reads the lines of a properties file as people save it. The syntax is that of {@link Properties}, which resolves the
  * escapes but knows no line numbers, repeated keys or encodings. In addition, a comment may follow any value but a
- * secret, and the invisible and full-width characters that editors and web pages leave count as their plain forms.
+ * secret, and the invisible spaces that editors and web pages leave count as plain ones.
  */
 final class PropertiesFile {
     private static final int BYTES_MAX = 1 << 20;
 
-    private static final String SEPARATORS = "=:\\uff1d\\uff1a";
-    private static final Pattern KEY = Pattern.compile("((?:[^\\\\" + SEPARATORS + ValueText.SPACES + "]++|\\\\.)*+)["
-            + ValueText.SPACES + "]*+[" + SEPARATORS + "]?[" + ValueText.SPACES + "]*+");
+    private static final Pattern KEY = Pattern.compile("((?:[^\\\\=:" + ValueText.SPACES + "]++|\\\\.)*+)["
+            + ValueText.SPACES + "]*+([=:]?)[" + ValueText.SPACES + "]*+");
 
     /** Matches a value up to the {@code #} of its comment, which follows the closing quote or a space. */
     private static final Pattern BEFORE_COMMENT = Pattern.compile(
@@ -42,7 +41,7 @@ final class PropertiesFile {
     private PropertiesFile(Path path, Map<String, Setting<?>> known, byte[] bytes) throws ConfigFault {
         this.path = path;
         this.known = known;
-        this.content = FileText.decode(bytes).orElseThrow(() -> fault("is not text; save it as UTF-8"));
+        this.content = FileText.decode(bytes).orElseThrow(() -> fault(FileText.NOT_TEXT));
     }
 
     /** @param known the keys that belong in this file */
@@ -130,13 +129,19 @@ final class PropertiesFile {
         String value = line.substring(key.end());
         String shown = setting == null ? "" : " (" + setting.key() + ")";
         Optional<ConfigFault> unreadable = Optional.empty();
-        if (!content.unicode() && !isAscii(key.group(1) + ValueText.strip(value))) {
+        if (!content.isCertain(key.group(1) + value)) {
             unreadable = Optional.of(fault("is not UTF-8 text, and line " + number + shown + " has characters that"
                     + " differ between encodings such as GBK and Latin-1; save the file as UTF-8"));
         }
         // Such a key may be a known one with a full-width space or equals sign, or the file may be no text at all.
-        if (unreadable.isPresent() && !isAscii(key.group(1))) {
-            throw unreadable.get();
+        if (!content.isCertain(key.group(1))) {
+            throw unreadable.orElseThrow();
+        }
+        // The line is not shown, because what is taken for its key may end with a secret.
+        Optional<String> mistyped = Lookalikes.problem(key.group(1))
+                .or(() -> key.group(2).isEmpty() ? Lookalikes.problemAtStart(value) : Optional.empty());
+        if (mistyped.isPresent()) {
+            throw new ConfigFault("this line " + mistyped.get()).at(ValueSource.line(path, number));
         }
         try {
             return new Assignment(
@@ -149,17 +154,13 @@ final class PropertiesFile {
         }
     }
 
-    /** Returns a match whose first group is the key, and which ends where the value begins. */
+    /** Returns a match whose groups are the key and the separator, if any, and which ends where the value begins. */
     private static Matcher key(String line) {
         Matcher key = KEY.matcher(line);
         if (!key.lookingAt()) {
             throw new IllegalStateException("every part of the pattern is optional");
         }
         return key;
-    }
-
-    private static boolean isAscii(String text) {
-        return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
     }
 
     private static String unescaped(String text) {

@@ -156,10 +156,15 @@ final class StockControllers {
     }
 
     private static List<String> addresses(ConfigValues values, String key) throws ConfigFault {
-        return ListText.items(text(values, key)).stream()
-                .filter(item -> item.contains(":"))
-                .distinct()
-                .toList();
+        try {
+            return ListText.items(text(values, key)).stream()
+                    .filter(item -> item.contains(":"))
+                    .distinct()
+                    .toList();
+        } catch (IllegalArgumentException mistyped) {
+            throw values.fault(
+                    key + ": " + mistyped.getMessage(), Settings.all().get(key));
+        }
     }
 
     private static String text(ConfigValues values, String key) throws ConfigFault {

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.Lookalikes;
 import io.github.raftns.rpc.model.Printable;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -15,20 +16,17 @@ import java.util.stream.Stream;
  * between single quotes.
  */
 final class ValueText {
-    /** For a character class: white space, no-break and zero-width spaces, the byte-order mark and DOS's Ctrl-Z. */
-    static final String SPACES = "\\s\\h\\u200b\\ufeff\\x1a";
+    /** For a character class: white space, no-break and zero-width spaces, and the byte-order mark of a joined file. */
+    static final String SPACES = "\\s\\h\\u200b\\ufeff";
 
     private static final Pattern LEADING_SPACES = Pattern.compile("^[" + SPACES + "]+");
     private static final Pattern TRAILING_SPACES = Pattern.compile("(?<![" + SPACES + "])[" + SPACES + "]++\\z");
-
-    private static final String OPENING_QUOTES = "\"'\u201c\u2018";
-    private static final String CLOSING_QUOTES = "\"'\u201d\u2019";
 
     /** Matches every opening of a reference. The groups are the name and the default of a well-formed one. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(?:([\\w.]+)(?::-([^{}]*))?})?");
 
     private static final Pattern BARE_REFERENCE = Pattern.compile("^\\$([A-Za-z_]\\w*)");
-    private static final Pattern SYNTAX = Pattern.compile("^[" + OPENING_QUOTES + "]|\\s#|\\$\\{");
+    private static final Pattern SYNTAX = Pattern.compile("^[\"'\u201c\u2018]|\\s#|\\$\\{");
 
     private final ProcessInputs inputs;
 
@@ -70,6 +68,11 @@ final class ValueText {
     }
 
     private String meant(Setting.Syntax syntax, String text) {
+        Optional<String> mistyped =
+                syntax == Setting.Syntax.PATH ? Lookalikes.problemAtStart(text) : Lookalikes.problem(text);
+        if (mistyped.isPresent()) {
+            throw new IllegalArgumentException(mistyped.get());
+        }
         boolean literal = text.startsWith("'");
         return switch (syntax) {
             case PLAIN -> literal ? unquoted(text) : expanded(unquoted(text));
@@ -87,13 +90,14 @@ final class ValueText {
 
     /** @throws IllegalArgumentException when a quote is not closed at the end */
     static String unquoted(String text) {
-        int quote = text.isEmpty() ? -1 : OPENING_QUOTES.indexOf(text.charAt(0));
-        if (quote < 0) {
+        if (!text.startsWith("\"") && !text.startsWith("'")) {
             return text;
         }
-        if (text.indexOf(CLOSING_QUOTES.charAt(quote), 1) != text.length() - 1) {
+        if (text.indexOf(text.charAt(0), 1) != text.length() - 1) {
+            String notClosed =
+                    "has a quote that is not closed at the end of the value; quote the whole value or none of it";
             throw new IllegalArgumentException(
-                    "has a quote that is not closed at the end of the value; quote the whole value or none of it");
+                    Lookalikes.problem(text.substring(text.length() - 1)).orElse(notClosed));
         }
         return strip(text.substring(1, text.length() - 1));
     }

@@ -59,6 +59,14 @@ class AccessPolicyFileTest {
     }
 
     @Test
+    void aSecretMayHoldChinesePunctuation() throws ConfigFault {
+        String secret = "long\uff0c\u201crandom\u201d";
+
+        assertThat(parse(EXAMPLE.replace(SECRET, secret)).keys().get("ops").secrets())
+                .containsExactly(secret);
+    }
+
+    @Test
     void aFileAsEditorsSaveItMeansTheSame() throws ConfigFault {
         String typed =
                 "\ufeff# who may do what\r\nmode = \"Enforce\"  # since May\r\n\r\nanonymous: reader\r\nkey.ops.role=operator\r\n"
@@ -81,6 +89,9 @@ class AccessPolicyFileTest {
             key.a.role=reader;key.a.secret=12345678                     | public sample
             key.a.role=reader;key.a.secret="hunter2hunter2"             | policy:4: key.a.secret has a wrong value; expected the secret alone
             key.a.role=reader;key.a.secret=hunter2hunter2 # old         | policy:4: key.a.secret has a wrong value
+            key.a.role=reader;key.a.secret=\u201chunter2hunter2\u201d   | policy:4: key.a.secret has a wrong value with a curly quote
+            key.a.role=reader;key.a.secret\uff1dhunter2hunter2          | policy:4: this line has a full-width separator
+            cert.a.role=broker;cert.a.clusters=east\uff0cwest           | policy:4: cert.a.clusters has a wrong value with a full-width separator
             cert.a.role=operator;cert.a.clusters=east                   | policy:4: cert.a.clusters can limit only the role broker
             cert.a.role=address-writer                                  | policy:3: cert.a.role is address-writer, so it needs a line brokerNames
             cert.a.role=address_writer                                  | policy:3: cert.a.role has a wrong value; expected one of [none,

@@ -27,8 +27,8 @@ class PropertiesFileTest {
         "UTF-16LE, true",
         "UTF-16BE, true",
         "UTF-32LE, true",
-        "UTF-16LE, false",
-        "UTF-16BE, false",
+        "UTF-32BE, true",
+        "UTF-8, false",
         "GBK, false",
         "ISO-8859-1, false"
     })
@@ -42,6 +42,31 @@ class PropertiesFileTest {
 
         assertThat(config.self().remoting()).hasToString("127.0.0.2:1001");
         assertThat(config.warnings()).singleElement().asString().contains(":4: rocketmqHome");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aWideEncodingNeedsItsMark(String charset) throws Exception {
+        Invocation start = new Invocation(home).file("listenPort=1001".getBytes(Charset.forName(charset)));
+
+        assertThatThrownBy(start::read).hasMessageContaining("without a byte-order mark; save it as UTF-8");
+    }
+
+    @Test
+    void aValueInGbkIsRefusedEvenIfItsOwnBytesAreValidUtf8() throws Exception {
+        Invocation start =
+                new Invocation(home).file("# \u7aef\u53e3\nraft.dataDir=/\u4e00".getBytes(Charset.forName("GBK")));
+
+        assertThatThrownBy(start::read).hasMessageContaining("line 2 (raft.dataDir)");
+    }
+
+    @Test
+    void aKeyWithoutEffectMayHoldAnyCharacterOfUtf8() throws Exception {
+        NodeConfig config = new Invocation(home)
+                .file("rocketmqHome=\u201ca\uff0cb\u201d\ufffd")
+                .read();
+
+        assertThat(config.effective()).containsEntry("rocketmqHome", "\u201ca\uff0cb\u201d\ufffd");
     }
 
     @ParameterizedTest
@@ -87,9 +112,8 @@ class PropertiesFileTest {
                 Arguments.of("=/srv/ns#1", "/srv/ns#1"),
                 Arguments.of("=/srv/ns \\#1", "/srv/ns #1"),
                 Arguments.of("=\"/srv/ns #1\" # quoted", "/srv/ns #1"),
-                Arguments.of("=\u201c/srv/ns\u201d", "/srv/ns"),
                 Arguments.of("\u00a0=\u00a0/srv/ns\u200b", "/srv/ns"),
-                Arguments.of("\uff1d/srv/ns", "/srv/ns"),
+                Arguments.of("=/srv/ns # \u201cfast\u201d\uff0cnew", "/srv/ns"),
                 Arguments.of(" : /srv/\\\n   n\\u0073", "/srv/ns"),
                 Arguments.of("=${VOLUME}/ns", "/srv/ns"),
                 Arguments.of("=$VOLUME/ns", "/srv/ns"),
@@ -116,7 +140,6 @@ class PropertiesFileTest {
             strings = {
                 "1=a:9876:2;2=b:1:2;3=c:1:2;",
                 "\"1 = a:9876:2 , 2=b:1:2 3=c:1:2,\" # all",
-                "1=a:9876:2\uff0c2=b:1:2\uff1b3=c:1:2",
                 "1=a:9876:2,\\ \n  2=b:1:2,\\ # second\n  #4=d:1:2,\\\n  3=c:1:2"
             })
     void aListIsWhatWasMeant(String peers) throws Exception {
@@ -137,6 +160,14 @@ class PropertiesFileTest {
                 Arguments.of("raft.peers=;", "raft.peers=; is wrong"),
                 Arguments.of("raft.peers=1=a:9876:2,\n2=b:1:2,\n3=c:1:2", ":2: this line seems to continue raft.peers"),
                 Arguments.of("raft.dataDir=/srv\nraft.logDir=/srv/log", "is inside the data directory"),
+                Arguments.of(
+                        "raft.dataDir=\u201c/srv/ns\u201d", ":1: raft.dataDir=\u201c/srv/ns\u201d has a curly quote"),
+                Arguments.of("raft.dataDir=\"/srv/ns\u201d", "has a curly quote"),
+                Arguments.of("bindAddress=\u2018a\u2019", "has a curly quote"),
+                Arguments.of("\nraft.dataDir\uff1d/srv/ns", ":2: this line has a full-width separator"),
+                Arguments.of("raft.dataDir \uff1a /srv/ns", ":1: this line has a full-width separator"),
+                Arguments.of("raft.peers=1=a:9876:2\uff0c2=b:1:2\uff1b3=c:1:2", "3=c:1:2 has a full-width separator"),
+                Arguments.of("listenPort=1001\r\n\u001a", ":2: this line has a Ctrl-Z"),
                 Arguments.of("\0\0\1\0\0", "is not text"));
     }
 
