@@ -1,14 +1,17 @@
 package io.github.raftns.e2e.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.lab.process.Command;
+import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.tls.NamedFile;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsFault;
 import io.github.raftns.rpc.tls.TlsFiles;
 import io.github.raftns.rpc.tls.TlsMode;
+import io.github.raftns.rpc.tls.TlsOptions;
 import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.testkit.Group;
 import java.nio.file.Path;
@@ -33,10 +36,13 @@ final class KeyFormsE2E {
                 "ecparam -name secp521r1 -genkey -noout",
                 "genpkey -algorithm ed25519"
             })
-    void aPlainKeyWorks(String command) throws Exception {
+    void aPlainKeyWorksForANodeAndForTheClient(String command) throws Exception {
         generate(command);
 
         assertThat(load(Optional.empty()).notAfter()).isPresent();
+        Path certificate = directory.resolve("cert");
+        TlsOptions ofClient = TlsOptions.trusting(certificate).withCertificate(certificate, directory.resolve("key"));
+        assertThatNoException().isThrownBy(() -> new ClientTls(ofClient));
     }
 
     @ParameterizedTest
@@ -44,6 +50,7 @@ final class KeyFormsE2E {
             strings = {
                 "genpkey -algorithm RSA -aes-256-cbc -pass",
                 "genpkey -algorithm ed25519 -aes-128-cbc -pass",
+                "ecparam -name secp384r1 -genkey | openssl ec -aes128 -passout",
                 "genrsa -traditional -aes256 -passout",
                 "genrsa -traditional -des3 -passout"
             })

@@ -4,7 +4,9 @@ import static io.github.raftns.rpc.tls.Der.INTEGER;
 import static io.github.raftns.rpc.tls.Der.OCTET_STRING;
 import static io.github.raftns.rpc.tls.Der.SEQUENCE;
 import static io.github.raftns.rpc.tls.Der.der;
+import static io.github.raftns.rpc.tls.Der.identifier;
 
+import io.github.raftns.rpc.model.Digests;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
@@ -12,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -25,7 +26,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import javax.naming.ldap.Rdn;
@@ -34,15 +34,16 @@ import javax.security.auth.x500.X500Principal;
 /**
  * Makes P-256 keys, and signs certificates with one of them.
  *
- * <p>The JDK has no public API that makes a certificate, and its internal one changes between releases. So this class
- * writes the few fields of RFC 5280, section 4.1, in DER itself. The JDK does the cryptography and parses the result.
+ * <p>The JDK has no public API that makes a certificate, and Netty's builders need Bouncy Castle, the JDK's internals
+ * or a process of keytool. Bouncy Castle doubles the time of the first signature, which {@code ns keygen} and a node
+ * in TLS test mode wait for. So this class writes the few fields of RFC 5280, section 4.1, with {@link Der}. The JDK
+ * does the cryptography and parses the result.
  *
  * @param issuer the common name of the key's owner
  */
 record CertificateSigner(String issuer, PrivateKey key) {
     private static final int BOOLEAN = 0x01;
     private static final int BIT_STRING = 0x03;
-    private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int KEY_IDENTIFIER = 0x80;
@@ -72,7 +73,7 @@ record CertificateSigner(String issuer, PrivateKey key) {
     }
 
     /** Returns the extensions that make a certificate an authority's. */
-    static byte[] authorityExtensions(PublicKey own) throws GeneralSecurityException {
+    static byte[] authorityExtensions(PublicKey own) {
         return extensions(
                 der(SEQUENCE, BASIC_CONSTRAINTS, TRUE, der(OCTET_STRING, der(SEQUENCE, TRUE))),
                 der(SEQUENCE, KEY_USAGE, TRUE, der(OCTET_STRING, SIGNS_CERTIFICATES)),
@@ -80,7 +81,7 @@ record CertificateSigner(String issuer, PrivateKey key) {
     }
 
     /** Returns the extensions of a certificate for these host names and IP addresses. */
-    static byte[] hostExtensions(List<String> hosts, PublicKey authority) throws GeneralSecurityException {
+    static byte[] hostExtensions(List<String> hosts, PublicKey authority) {
         byte[][] names = hosts.stream().map(CertificateSigner::alternativeName).toArray(byte[][]::new);
         byte[] issuerKey = der(SEQUENCE, der(KEY_IDENTIFIER, keyIdentifier(authority)));
         return extensions(
@@ -120,8 +121,8 @@ record CertificateSigner(String issuer, PrivateKey key) {
         return address == null ? der(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII)) : der(IP_ADDRESS, address);
     }
 
-    private static byte[] keyIdentifier(PublicKey key) throws GeneralSecurityException {
-        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_IDENTIFIER_BYTES);
+    private static byte[] keyIdentifier(PublicKey key) {
+        return Arrays.copyOf(Digests.sha256().digest(key.getEncoded()), KEY_IDENTIFIER_BYTES);
     }
 
     private static byte[] time(Instant instant) {
@@ -134,10 +135,6 @@ record CertificateSigner(String issuer, PrivateKey key) {
 
     private static byte[] extensions(byte[]... each) {
         return der(EXTENSIONS_FIELD, der(SEQUENCE, each));
-    }
-
-    private static byte[] identifier(String hex) {
-        return der(OBJECT_IDENTIFIER, HexFormat.of().parseHex(hex));
     }
 
     /** Leaves the key out. */

@@ -1,15 +1,20 @@
 package io.github.raftns.rpc.tls;
 
 import java.io.ByteArrayOutputStream;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.HexFormat;
 
-/** Writes and reads the little of ASN.1's DER for which the JDK has no public API. */
+/**
+ * Writes the little of ASN.1's DER for which the JDK has no public API. It reads none.
+ *
+ * <p>Bouncy Castle would do this, but it must not be on the class path at all. Netty loads it wherever it finds it,
+ * which delays the start of every node that has a certificate. {@code docs/decisions/0001-dependencies.md} says more.
+ */
 final class Der {
     static final int INTEGER = 0x02;
     static final int OCTET_STRING = 0x04;
     static final int SEQUENCE = 0x30;
+
+    private static final int OBJECT_IDENTIFIER = 0x06;
 
     private Der() {}
 
@@ -33,24 +38,8 @@ final class Der {
         return value.toByteArray();
     }
 
-    /** Returns the first element of a well-formed sequence, with its tag and length. */
-    static byte[] firstElement(byte[] sequence) {
-        ByteBuffer bytes = ByteBuffer.wrap(sequence);
-        readHeader(bytes);
-        int start = bytes.position();
-        int length = readHeader(bytes);
-        return Arrays.copyOfRange(sequence, start, bytes.position() + length);
-    }
-
-    /** Returns the length of the content that follows. */
-    private static int readHeader(ByteBuffer bytes) {
-        bytes.get(); // the tag
-        byte first = bytes.get();
-        if (first >= 0) {
-            return first;
-        }
-        byte[] length = new byte[first & 0x7f];
-        bytes.get(length);
-        return new BigInteger(1, length).intValueExact();
+    /** Encodes an object identifier, whose content is given in hexadecimal. */
+    static byte[] identifier(String hex) {
+        return der(OBJECT_IDENTIFIER, HexFormat.of().parseHex(hex));
     }
 }

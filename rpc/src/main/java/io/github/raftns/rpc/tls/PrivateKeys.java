@@ -4,17 +4,20 @@ import static io.github.raftns.rpc.tls.Der.INTEGER;
 import static io.github.raftns.rpc.tls.Der.OCTET_STRING;
 import static io.github.raftns.rpc.tls.Der.SEQUENCE;
 import static io.github.raftns.rpc.tls.Der.der;
+import static io.github.raftns.rpc.tls.Der.identifier;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -30,12 +33,20 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Reads a private key in the forms that openssl and cert-manager write: PKCS#8, PKCS#1 and SEC 1, each with or without a
- * password. Without Bouncy Castle, Netty reads only the first, and no Ed25519.
+ * password.
+ *
+ * <p>The manual promises all these forms, and the Java client reads them too. Without Bouncy Castle, which the client
+ * must not bring, the JDK and Netty read only PKCS#8. So two steps are written by hand: wrapping the other forms as
+ * PKCS#8, and deriving the key that decrypts them. The JDK parses and decrypts.
  */
 final class PrivateKeys {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN (?<label>RSA |EC |ENCRYPTED |)PRIVATE KEY-----"
             + "(\\s*Proc-Type: 4,ENCRYPTED\\s*DEK-Info: (?<cipher>[-\\w]+),(?<iv>\\p{XDigit}{16,32}))?"
             + "(?<content>[^-]*)-----END ");
+
+    private static final byte[] RSA_ENCRYPTION = identifier("2a864886f70d010101");
+    private static final byte[] EC_PUBLIC_KEY = identifier("2a8648ce3d0201");
+    private static final int NULL = 0x05;
 
     private static final Map<String, Integer> TRADITIONAL_KEY_BYTES =
             Map.of("AES-128-CBC", 16, "AES-192-CBC", 24, "AES-256-CBC", 32, "DES-EDE3-CBC", 24);
@@ -77,23 +88,25 @@ final class PrivateKeys {
             case "" -> new PKCS8EncodedKeySpec(content);
             case "ENCRYPTED " -> decrypt(new EncryptedPrivateKeyInfo(content), password);
             default ->
-                new PKCS8EncodedKeySpec(der(
-                        SEQUENCE,
-                        der(INTEGER, new byte[] {0}),
-                        Der.firstElement(certified.getEncoded()),
-                        der(OCTET_STRING, content)));
+                new PKCS8EncodedKeySpec(
+                        der(SEQUENCE, der(INTEGER, new byte[] {0}), algorithm(certified), der(OCTET_STRING, content)));
         };
+    }
+
+    /** Returns the AlgorithmIdentifier that PKCS#8 puts before a key of SEC 1 or PKCS#1. */
+    private static byte[] algorithm(PublicKey certified) throws GeneralSecurityException, IOException {
+        if (!(certified instanceof ECPublicKey)) {
+            return der(SEQUENCE, RSA_ENCRYPTION, der(NULL));
+        }
+        AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
+        curve.init(certified.getParams());
+        return der(SEQUENCE, EC_PUBLIC_KEY, curve.getEncoded());
     }
 
     private static PKCS8EncodedKeySpec decrypt(EncryptedPrivateKeyInfo info, String password)
             throws GeneralSecurityException {
-        String algorithm = info.getAlgName();
-        Cipher cipher = Cipher.getInstance(algorithm);
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())),
-                info.getAlgParameters());
-        return info.getKeySpec(cipher);
+        return info.getKeySpec(
+                SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(new PBEKeySpec(password.toCharArray())));
     }
 
     /** Derives the key as OpenSSL's {@code EVP_BytesToKey} does for PEM files. */
