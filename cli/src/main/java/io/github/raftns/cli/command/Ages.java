@@ -1,14 +1,11 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.rpc.model.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 
 /** Formats ages and times for people, and parses the ages that they type. */
@@ -16,14 +13,12 @@ public final class Ages {
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
-    private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
-    private static final Map<String, ChronoUnit> UNITS =
-            Map.of("s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
+    private static final Duration AGE_MAX = Duration.ofDays(999_999);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
     private Ages() {}
 
-    /** Reads an option that takes an age. Other options of the type {@code Duration} are timeouts, with other units. */
+    /** Reads an option that takes an age. Unlike a timeout, an age needs its unit, and may be zero or long. */
     public static final class Converter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -31,13 +26,11 @@ public final class Ages {
         }
     }
 
-    /** @throws IllegalArgumentException when the text is not a number followed by s, m, h or d */
+    /** @throws IllegalArgumentException when the text is not a number followed by a unit */
     static Duration parse(String text) {
-        Matcher age = AGE.matcher(text);
-        if (!age.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not an age such as 30s, 10m, 1h or 7d");
-        }
-        return Duration.of(Long.parseLong(age.group(1)), UNITS.get(age.group(2)));
+        return DurationText.parse(text, AGE_MAX)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("'" + text + "' is not an age such as 30s, 10m, 1h or 7d"));
     }
 
     /** Returns the age of a time, which is never negative although the leader's clock may be ahead of ours. */

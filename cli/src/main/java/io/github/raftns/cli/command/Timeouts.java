@@ -1,12 +1,13 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.rpc.model.DurationText;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Parses timeouts such as {@code 3}, {@code 3s} and {@code 500ms}. */
+/** Parses timeouts such as {@code 500ms}, {@code 3s} and {@code 2m}. A number without a unit counts seconds. */
 public final class Timeouts {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s)?");
+    /** A longer time could overflow a deadline in nanoseconds. */
+    private static final Duration ANY_MAX = Duration.ofSeconds(999_999_999);
+
     private static final Duration MAX = Duration.ofMinutes(10);
 
     private Timeouts() {}
@@ -21,12 +22,8 @@ public final class Timeouts {
 
     /** Parses a time without the limits of a request's timeout, so zero and long times are accepted. */
     public static Duration parseAny(String text) {
-        Matcher matcher = FORM.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a time such as 3s or 500ms");
-        }
-        long number = Long.parseLong(matcher.group(1));
-        return "ms".equals(matcher.group(2)) ? Duration.ofMillis(number) : Duration.ofSeconds(number);
+        return DurationText.parse(text.matches("\\d+") ? text + "s" : text, ANY_MAX)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a time such as 3s or 500ms"));
     }
 
     /** Writes a time in the form that {@link #parse} reads. */

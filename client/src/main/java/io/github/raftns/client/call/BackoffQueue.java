@@ -1,19 +1,19 @@
 package io.github.raftns.client.call;
 
+import io.github.raftns.client.cluster.Backoff;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Delays calls that found no usable node or were rejected by all of them. Each retries after a jittered backoff that
  * doubles, and all retry as soon as a node's health improves. Any thread.
  */
 final class BackoffQueue {
-    private static final long FIRST_MILLIS = 5;
-    private static final int DOUBLINGS_MAX = 5;
+    /** The first delay is at most 5 ms, and none exceeds 160 ms. */
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(4), 5);
 
     private final Timers timers;
     private final Set<CallExecution> waiting = ConcurrentHashMap.newKeySet();
@@ -27,9 +27,7 @@ final class BackoffQueue {
         if (!waiting.add(execution)) {
             return; // it is backing off already
         }
-        long most = FIRST_MILLIS << Math.min(round, DOUBLINGS_MAX);
-        double part = ThreadLocalRandom.current().nextDouble(0.5, 1);
-        timers.after(Duration.ofNanos((long) (most * part * 1_000_000)), () -> wake(execution));
+        timers.after(BACKOFF.delay(round), () -> wake(execution));
     }
 
     /** Wakes each call once, even if it backs off again while the others are being woken. */

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,7 +165,7 @@ final class Prober {
             }
             watch.interval = interval;
             Duration wait = longer(limits.probeFirst(), interval.minus(passed));
-            watch.next = timers.after(jittered(wait), () -> probe(node, watch));
+            watch.next = timers.after(Backoff.jittered(wait), () -> probe(node, watch));
         }
     }
 
@@ -268,12 +267,6 @@ final class Prober {
         } catch (InvalidProtocolBufferException unreadable) {
             listener.failed(node, "its status cannot be read: " + unreadable.getMessage());
         }
-    }
-
-    /** Varies a wait by up to 25%, so that clients that lost a node together do not reconnect together. */
-    private static Duration jittered(Duration wait) {
-        return Duration.ofNanos(
-                (long) (wait.toNanos() * ThreadLocalRandom.current().nextDouble(0.75, 1.25)));
     }
 
     private static Duration longer(Duration one, Duration other) {

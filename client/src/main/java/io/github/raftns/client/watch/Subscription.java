@@ -53,7 +53,7 @@ final class Subscription implements RouteWatch {
     private final Map<TopicName, String> delivered = new HashMap<>(); // tags of routes that the listener has
     private final Map<TopicName, String> due = new LinkedHashMap<>(); // tags as last received
     private List<TopicName> delivering = List.of(); // the topics of the update in progress
-    private final Backoff backoff = new Backoff();
+    private int failures; // in a row
     private long awaited; // the number of the first snapshot that includes these topics
     private boolean begun;
     private boolean complete; // whether the next update is a full snapshot
@@ -207,7 +207,7 @@ final class Subscription implements RouteWatch {
 
     private void take(PendingUpdate update, List<TopicName> asked, Answer<SortedMap<String, Route>> answer) {
         synchronized (this) {
-            backoff.reset();
+            failures = 0;
             for (TopicName topic : asked) {
                 update.toLookUp.remove();
                 Route route = answer.value().get(topic.value());
@@ -268,7 +268,7 @@ final class Subscription implements RouteWatch {
     private void again(Runnable step) {
         Duration pause;
         synchronized (this) {
-            pause = backoff.next();
+            pause = WatchStream.BACKOFF.delay(failures++);
         }
         timers.after(pause, () -> {
             if (!closed) {

@@ -1,6 +1,7 @@
 package io.github.raftns.client.watch;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.client.cluster.Backoff;
 import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.client.cluster.DedicatedConnection;
 import io.github.raftns.rpc.message.ExtensionFields;
@@ -48,6 +49,9 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // callbacks handle the outcomes
 final class WatchStream {
+    /** The first delay is at most 50 ms, and none exceeds 6.4 s. */
+    static final Backoff BACKOFF = new Backoff(Duration.ofMillis(40), 7);
+
     /** The timeout of one search for a node. Another search follows after a backoff. */
     private static final Duration SEARCH = Duration.ofSeconds(5);
 
@@ -65,10 +69,10 @@ final class WatchStream {
     private final Timers timers;
     private final MonotonicClock clock;
     private final Listener listener;
-    private final Backoff backoff = new Backoff();
 
     // guarded by this
     private Wanted wanted = new Wanted(0, Set.of());
+    private int failures; // in a row
     private Link link; // null while idle or backing off
     private boolean backingOff;
     private long index; // all changes up to it were delivered, for the topics of snapshotOf
@@ -187,7 +191,7 @@ final class WatchStream {
             }
             link = null;
             backingOff = true;
-            pause = backoff.next();
+            pause = BACKOFF.delay(failures++);
         }
         LOG.debug("the watch goes on in {} ms: {}", pause.toMillis(), reason);
         timers.after(pause, () -> {
@@ -368,7 +372,7 @@ final class WatchStream {
                 }
                 again = whole && !wanted.equals(asked.wanted());
                 if (!behind) {
-                    backoff.reset();
+                    failures = 0;
                 }
             }
             if (message.getEnded()) {

@@ -1,6 +1,7 @@
 package io.github.raftns.lab.rocketmq;
 
 import io.github.raftns.lab.process.BuildCache;
+import io.github.raftns.rpc.model.Digests;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -67,15 +67,11 @@ public final class Drivers {
     }
 
     private static String digest(Map<String, String> sources, String classPath) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(Runtime.version().toString().getBytes(StandardCharsets.UTF_8));
-            sha.update(classPath.getBytes(StandardCharsets.UTF_8));
-            sources.values().forEach(source -> sha.update(source.getBytes(StandardCharsets.UTF_8)));
-            return HexFormat.of().formatHex(sha.digest()).substring(0, 16);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        MessageDigest sha = Digests.sha256();
+        sha.update(Runtime.version().toString().getBytes(StandardCharsets.UTF_8));
+        sha.update(classPath.getBytes(StandardCharsets.UTF_8));
+        sources.values().forEach(source -> sha.update(source.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(sha.digest()).substring(0, 16);
     }
 
     /** Into a fresh directory: a compilation that was broken off must never be taken for a finished one. */

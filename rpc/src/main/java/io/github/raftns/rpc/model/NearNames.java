@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Finds the known names that a mistyped one may stand for. */
+/**
+ * Finds the known names that a mistyped one may stand for. All suggestions of nodes and of {@code ns} come from here.
+ * The edit distance is computed by hand, because neither the JDK nor a library of this module offers one.
+ */
 public final class NearNames {
     /** Only this many leading characters are compared, which bounds the cost of a comparison. */
     private static final int LENGTH_MAX = 255;

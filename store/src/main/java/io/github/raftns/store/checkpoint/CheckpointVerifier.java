@@ -90,7 +90,7 @@ public final class CheckpointVerifier {
             throw new StoreFault(path + " has " + length + " bytes, " + expected.length()
                     + " expected by the checkpoint's manifest");
         }
-        String sha256 = Sha256.of(path);
+        String sha256 = ManifestFile.of(path).sha256();
         if (!sha256.equals(expected.sha256())) {
             throw new StoreFault(path + " is damaged: SHA-256 " + sha256 + ", " + expected.sha256()
                     + " expected by the checkpoint's manifest");

@@ -2,7 +2,6 @@ package io.github.raftns.store.checkpoint;
 
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -51,9 +50,7 @@ public final class CheckpointWriter {
             throw new StoreFault("cannot seal a checkpoint with " + file + " in it: that is not a plain file");
         }
         try {
-            return new ManifestFile(file.getFileName().toString(), Files.size(file), Sha256.of(file));
-        } catch (IOException e) {
-            throw Disk.fault("measure", file, e);
+            return ManifestFile.of(file);
         } catch (IllegalArgumentException e) {
             throw new StoreFault("cannot seal a checkpoint with " + file + " in it: " + e.getMessage(), e);
         }

@@ -1,5 +1,15 @@
 package io.github.raftns.store.checkpoint;
 
+import io.github.raftns.store.Disk;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +33,20 @@ public record ManifestFile(String name, long length, String sha256) {
         }
         if (!SHA256.matcher(sha256).matches()) {
             throw new IllegalArgumentException("not a SHA-256 of " + name + ": " + sha256);
+        }
+    }
+
+    /** Reads the whole file, and describes it. */
+    static ManifestFile of(Path file) {
+        try (InputStream content = Files.newInputStream(file)) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            long length = content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return new ManifestFile(
+                    file.getFileName().toString(), length, HexFormat.of().formatHex(digest.digest()));
+        } catch (IOException e) {
+            throw Disk.fault("read", file, e);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -5,8 +5,11 @@ import io.github.raftns.store.StoreFault;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -41,7 +44,7 @@ final class ManifestText {
             text.append("file ").append(file.sha256()).append(' ').append(file.length());
             text.append(' ').append(file.name()).append('\n');
         }
-        String sum = Sha256.of(text.toString().getBytes(StandardCharsets.US_ASCII));
+        String sum = checksum(text.toString().getBytes(StandardCharsets.US_ASCII));
         text.append(CHECKSUM).append(' ').append(sum).append('\n');
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
@@ -106,9 +109,18 @@ final class ManifestText {
 
     private static void checkSum(String line, byte[] bytes) {
         byte[] summed = Arrays.copyOf(bytes, bytes.length - line.length() - 1);
-        String actual = CHECKSUM + " " + Sha256.of(summed);
+        String actual = CHECKSUM + " " + checksum(summed);
         if (!line.equals(actual)) {
             throw new StoreFault("the manifest is damaged: its last line is not " + actual);
+        }
+    }
+
+    /** Returns what the last line says about the lines before it. */
+    static String checksum(byte[] lines) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(lines));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 

@@ -148,7 +148,7 @@ class CheckpointVerifierTest {
                 .isEqualTo("raftns-checkpoint 1\nindex 4711\nterm 3\ndigest 9f0c\nfile " + "0".repeat(64)
                         + " 10 a.sst\nfile "
                         + "f".repeat(64) + " 0 b\nsha256 "
-                        + Sha256.of(bytes(text.substring(0, text.indexOf("sha256 "))))
+                        + ManifestText.checksum(bytes(text.substring(0, text.indexOf("sha256 "))))
                         + "\n");
         assertThat(ManifestText.parse(bytes(text))).isEqualTo(SAMPLE);
     }
@@ -196,7 +196,7 @@ class CheckpointVerifierTest {
     }
 
     private static byte[] summed(String lines) {
-        return bytes(lines + "sha256 " + Sha256.of(bytes(lines)) + "\n");
+        return bytes(lines + "sha256 " + ManifestText.checksum(bytes(lines)) + "\n");
     }
 
     private void assertFault(String... words) {

@@ -45,8 +45,8 @@ public final class ChangeRules {
             Setting<?> setting = Settings.all().get(property.getKey());
             if (setting == null) {
                 throw new ConfigFault("unknown key " + Printable.excerpt(property.getKey())
-                        + NearestWord.hint(
-                                NearestWord.of(property.getKey(), Settings.all().keySet())));
+                        + UnknownName.hint(UnknownName.nearest(
+                                property.getKey(), Settings.all().keySet())));
             }
             setting.parse(property.getValue());
             Optional<ClusterSetting> clusterWide = ClusterSetting.ofKey(setting.key());

@@ -92,7 +92,7 @@ final class Overrides {
             if (key == null) {
                 Optional<String> nearest = nearestVariable(name, keyByVariable.keySet());
                 unknown.add(new UnknownName(
-                        "unknown variable " + Printable.excerpt(name) + " is ignored" + NearestWord.hint(nearest),
+                        "unknown variable " + Printable.excerpt(name) + " is ignored" + UnknownName.hint(nearest),
                         nearest.map(keyByVariable::get)));
             } else {
                 assignments.add(new Assignment(key, text, ValueSource.variable(name)));
@@ -106,7 +106,7 @@ final class Overrides {
                         variables.stream().map(Overrides::withoutPrefix),
                         OF_SCRIPTS.stream().sorted())
                 .toList();
-        return NearestWord.of(withoutPrefix(name), known).map(nearest -> PREFIX + nearest);
+        return UnknownName.nearest(withoutPrefix(name), known).map(nearest -> PREFIX + nearest);
     }
 
     private static String withoutPrefix(String variable) {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.Printable;
 import java.util.Collection;
 import java.util.Locale;
@@ -42,13 +43,28 @@ record UnknownName(String message, Optional<String> meant) {
     /** @param keys the keys that the assignment's source may set */
     static UnknownName ofKey(Assignment assignment, Collection<String> keys) {
         String typed = assignment.key();
-        Optional<String> meant =
-                NearestWord.of(typed, keys).or(() -> NearestWord.of(typed, new TreeSet<>(CRITICAL_KEYS)));
+        Optional<String> meant = nearest(typed, keys).or(() -> nearest(typed, new TreeSet<>(CRITICAL_KEYS)));
         boolean misplaced = meant.isPresent() && !keys.contains(meant.get());
         return new UnknownName(
-                assignment.origin() + ": unknown key " + Printable.excerpt(typed) + " is ignored"
-                        + NearestWord.hint(meant) + (misplaced ? ", which this file cannot set" : ""),
+                assignment.origin() + ": unknown key " + Printable.excerpt(typed) + " is ignored" + hint(meant)
+                        + (misplaced ? ", which this file cannot set" : ""),
                 meant);
+    }
+
+    /**
+     * Returns the known key or variable that a mistyped one most likely stands for. It prefers one whose first part was
+     * left out, such as {@code raft.dataDir} for {@code dataDir}.
+     */
+    static Optional<String> nearest(String typed, Collection<String> known) {
+        return known.stream()
+                .filter(name -> name.endsWith("." + typed) || name.endsWith("_" + typed))
+                .findFirst()
+                .or(() -> NearNames.of(typed, known.stream(), 1).stream().findFirst());
+    }
+
+    /** Returns the suggestion to append to an "unknown key" message, or an empty string when there is none. */
+    static String hint(Optional<String> nearest) {
+        return nearest.map(name -> "; the nearest known one is " + name).orElse("");
     }
 
     /** Matches swapped letters, as in {@code tsl.server.mode}. An edit distance would match {@code https.protocols}. */

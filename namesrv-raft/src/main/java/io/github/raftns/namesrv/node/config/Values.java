@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.model.DurationText;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ListText;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import java.util.UUID;
 final class Values {
     static final String PORT = "a port number, 1 to 65535";
     static final String OPTIONAL_PORT = "a port number, 1 to 65535, or 0 for none";
-    static final String DURATION = "a duration: a number and ms, s, m or h, like 500ms or 10s, up to 8760h";
+    static final String DURATION = "a duration: a number and ms, s, m, h or d, like 500ms or 10s, up to 365d";
     static final String ELECTION_TIMEOUT = "a duration from 50ms to 1m";
     static final String SIZE = "a size in bytes, with an optional k, m or g, like 64m, from 64k to 1g";
     static final String FRAME_SIZE = "a size in bytes, with an optional k, m or g, like 16m, from 64k to 351m";
@@ -95,23 +96,8 @@ final class Values {
     }
 
     static Duration duration(String text) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        int digits = 0;
-        while (digits < lower.length() && Character.isDigit(lower.charAt(digits))) {
-            digits++;
-        }
-        long amount = Long.parseLong(lower.substring(0, digits));
-        Duration duration = switch (lower.substring(digits).trim()) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            default -> throw new IllegalArgumentException(text);
-        };
-        if (duration.compareTo(DURATION_MAX) > 0) {
-            throw new IllegalArgumentException(text);
-        }
-        return duration;
+        return DurationText.parse(text.toLowerCase(Locale.ROOT), DURATION_MAX)
+                .orElseThrow(() -> new IllegalArgumentException(text));
     }
 
     static Duration positiveDuration(String text) {

@@ -416,7 +416,7 @@ class ConfigFileTest {
                 "raft.peers=1=h:1:2,1=h:3:4    | expected id=host:remotingPort:raftPort",
                 "raft.probeAfter=0s            | raft.probeAfter=0s is wrong; expected a duration",
                 "raft.disconnectGrace=0ms      | raft.disconnectGrace=0ms is wrong; expected a duration",
-                "raft.fenceAfter=never         | raft.fenceAfter=never is wrong; expected a duration: a number and ms, s, m or h, like 500ms or 10s, up to 8760h; 0s = never",
+                "raft.fenceAfter=never         | raft.fenceAfter=never is wrong; expected a duration: a number and ms, s, m, h or d, like 500ms or 10s, up to 365d; 0s = never",
                 "raft.fenceAfter=5s            | raft.fenceAfter is 5000ms; expected more than 5000ms, which is raft.probeAfter and two seconds for an answer, or 0s, for never",
                 "raft.nodeId=a b               | raft.nodeId=a b is wrong; expected 1 to 64 letters",
                 "serverChannelMaxIdleTimeSeconds=0 | is wrong; expected a number of seconds",
@@ -555,6 +555,7 @@ class ConfigFileTest {
         assertThat(Values.duration("500ms")).isEqualTo(Duration.ofMillis(500));
         assertThat(Values.duration("2 m")).isEqualTo(Duration.ofMinutes(2));
         assertThat(Values.duration("1H")).isEqualTo(Duration.ofHours(1));
+        assertThat(Values.duration("365d")).isEqualTo(Values.duration("8760h"));
     }
 
     private Path file(String text) throws IOException {
