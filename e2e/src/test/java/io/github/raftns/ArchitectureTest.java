@@ -87,6 +87,10 @@ class ArchitectureTest {
             new Library("tools.jackson..", "the remoting protocol", in("rpc.codec")),
             new Library("tools.jackson..", "the HTTP port", in("namesrv.server.[http|console]")),
             new Library("tools.jackson..", "files and output", in("namesrv.node", "cli..")),
+            new Library(
+                    "com.fasterxml.jackson.annotation",
+                    "records that are JSON",
+                    in("rpc.codec", "namesrv.server.[http|console]", "cli..")),
             new Library("io.micrometer..", "the node's metrics", in("namesrv.metrics")),
             new Library("io.micrometer..", "the client's metrics", in("client.observe")),
             new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
@@ -166,6 +170,16 @@ class ArchitectureTest {
         assertThat(violations)
                 .as("uses of a library that LIBRARIES does not allow")
                 .isEmpty();
+    }
+
+    /** The mapper's first use takes up to half a second, too long for a lookup, a registration or a start. */
+    @Test
+    void onlyCodeThatCanWaitForTheMapperKnowsIt() {
+        only(
+                in("cli..")
+                        .or(nameMatching(
+                                ".*\\.(AsyncNameServer|http\\.Response|(ClusterInfo|KvTable|ReplicasInfo)Body)")),
+                describe("hold the mapper", type -> type.getName().startsWith(ROOT + "rpc.codec.JsonRecords")));
     }
 
     /** The provisional routes run a second state machine, in memory. */

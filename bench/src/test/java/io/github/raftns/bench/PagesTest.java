@@ -45,6 +45,18 @@ final class PagesTest {
     }
 
     @Test
+    void savedResultsAreWrittenAgainUnchanged() throws IOException {
+        for (String command : Pages.COMMANDS) {
+            Path file = TestJvm.projectDirectory().resolve("bench/results").resolve(Pages.fileOf(command));
+            Path copy = directory.resolve(file.getFileName());
+
+            JsonResult.read(file).write(copy);
+
+            assertThat(copy).hasSameTextualContentAs(file);
+        }
+    }
+
+    @Test
     void theSavedResultsMissNoBound() throws IOException {
         for (String command : Pages.COMMANDS) {
             Path file = TestJvm.projectDirectory().resolve("bench/results").resolve(Pages.fileOf(command));

@@ -18,13 +18,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.io.JsonStringEncoder;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Drives a headless Chromium through ChromeDriver, both found on the PATH. It can reach only 127.0.0.1. */
 public final class Browser implements AutoCloseable {
@@ -34,7 +31,10 @@ public final class Browser implements AutoCloseable {
     public static final String ENTER = "\ue007";
 
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
-    private static final JsonFactory JSON = new JsonFactory();
+
+    /** The mapper of the product limits a text to a size that a screenshot may exceed. */
+    private static final JsonMapper JSON = JsonMapper.shared();
+
     private static final List<String> FLAGS = List.of(
             "--headless",
             "--disable-gpu",
@@ -89,13 +89,13 @@ public final class Browser implements AutoCloseable {
                 .atMost(WAIT_LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> send(HttpRequest.newBuilder(URI.create(base + "/status")))
-                        .contains("\"ready\":true"));
-        String session = post(
-                "/session",
-                "{\"capabilities\":{\"alwaysMatch\":{\"goog:loggingPrefs\":{\"browser\":\"SEVERE\"},"
-                        + "\"goog:chromeOptions\":{\"binary\":" + quoted(onPath("chromium")) + ",\"args\":"
-                        + array(flags) + "}}}}");
-        base += "/session/" + field(session, "sessionId");
+                        .required("ready")
+                        .booleanValue());
+        Map<String, ?> wanted = Map.of(
+                "goog:loggingPrefs", Map.of("browser", "SEVERE"),
+                "goog:chromeOptions", Map.of("binary", onPath("chromium"), "args", flags));
+        JsonNode session = post("/session", Map.of("capabilities", Map.of("alwaysMatch", wanted)));
+        base += "/session/" + session.required("sessionId").stringValue();
         resize(1280, 860);
         preferLanguages("en-US");
     }
@@ -111,15 +111,13 @@ public final class Browser implements AutoCloseable {
     }
 
     public void open(String url) throws IOException, InterruptedException {
-        post("/url", "{\"url\":" + quoted(url) + "}");
+        post("/url", Map.of("url", url));
     }
 
     /** Returns the value of a JavaScript expression as text. */
     public String evaluate(String expression, String... arguments) throws IOException, InterruptedException {
-        String script = quoted("return String(" + expression + ")");
-        return field(
-                post("/execute/sync", "{\"script\":" + script + ",\"args\":" + array(List.of(arguments)) + "}"),
-                "value");
+        return post("/execute/sync", Map.of("script", "return String(" + expression + ")", "args", List.of(arguments)))
+                .stringValue();
     }
 
     /** Returns the visible text of the first element that matches, with each run of white space as one space. */
@@ -139,85 +137,70 @@ public final class Browser implements AutoCloseable {
     }
 
     public void click(String selector) throws IOException, InterruptedException {
-        String found = post("/element", "{\"using\":\"css selector\",\"value\":" + quoted(selector) + "}");
-        post("/element/" + field(found, "element-6066-11e4-a52e-4f735466cecf") + "/click", "{}");
+        JsonNode found = post("/element", Map.of("using", "css selector", "value", selector));
+        post("/element/" + found.required("element-6066-11e4-a52e-4f735466cecf").stringValue() + "/click", Map.of());
     }
 
     /** Presses these keys one after another, wherever the focus is. */
     public void type(String keys) throws IOException, InterruptedException {
-        String actions = keys.codePoints()
-                .mapToObj(key -> quoted(Character.toString(key)))
-                .map(key -> "{\"type\":\"keyDown\",\"value\":" + key + "},{\"type\":\"keyUp\",\"value\":" + key + "}")
-                .collect(Collectors.joining(","));
-        post("/actions", "{\"actions\":[{\"type\":\"key\",\"id\":\"keyboard\",\"actions\":[" + actions + "]}]}");
+        List<Map<String, String>> actions = keys.codePoints()
+                .mapToObj(Character::toString)
+                .flatMap(key ->
+                        Stream.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)))
+                .toList();
+        post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", actions))));
     }
 
     public void resize(int width, int height) throws IOException, InterruptedException {
         emulate(
                 "setDeviceMetricsOverride",
-                "{\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false}");
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** @param scheme light or dark */
     public void prefer(String scheme) throws IOException, InterruptedException {
         emulate(
                 "setEmulatedMedia",
-                "{\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]}");
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
     /** @param tags separated by commas, the most wanted first */
     public void preferLanguages(String tags) throws IOException, InterruptedException {
-        emulate("setUserAgentOverride", "{\"userAgent\":\"Chromium\",\"acceptLanguage\":" + quoted(tags) + "}");
+        emulate("setUserAgentOverride", Map.of("userAgent", "Chromium", "acceptLanguage", tags));
     }
 
     public void reload() throws IOException, InterruptedException {
-        post("/refresh", "{}");
+        post("/refresh", Map.of());
     }
 
-    private void emulate(String command, String parameters) throws IOException, InterruptedException {
-        post("/goog/cdp/execute", "{\"cmd\":\"Emulation." + command + "\",\"params\":" + parameters + "}");
+    private void emulate(String command, Map<String, ?> parameters) throws IOException, InterruptedException {
+        post("/goog/cdp/execute", Map.of("cmd", "Emulation." + command, "params", parameters));
     }
 
     /** Writes a picture to {@code target/screenshots}. */
     public void screenshot(String name) throws IOException, InterruptedException {
-        String picture = field(send(HttpRequest.newBuilder(URI.create(base + "/screenshot"))), "value");
+        String picture =
+                send(HttpRequest.newBuilder(URI.create(base + "/screenshot"))).stringValue();
         Files.write(screenshots.resolve(name + ".png"), Base64.getDecoder().decode(picture));
     }
 
     /** Fails if a script has thrown or the content security policy was violated. Failed requests do not count. */
     public void assertNoScriptErrors() throws IOException, InterruptedException {
-        assertThat(post("/se/log", "{\"type\":\"browser\"}")).doesNotContainPattern("\"source\":\"(?!network)");
+        assertThat(post("/se/log", Map.of("type", "browser")).toString())
+                .doesNotContainPattern("\"source\":\"(?!network)");
     }
 
-    private String post(String path, String json) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(base + path)).POST(HttpRequest.BodyPublishers.ofString(json)));
+    private JsonNode post(String path, Map<String, ?> body) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(base + path))
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
     }
 
-    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    /** Returns the value of ChromeDriver's answer. */
+    private JsonNode send(HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> response =
                 http.send(request.timeout(WAIT_LIMIT).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return response.body();
-    }
-
-    /** Returns the first text with this field name, at any depth. */
-    private static String field(String json, String name) throws IOException {
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
-            while (parser.nextToken() != null) {
-                if (parser.hasToken(JsonToken.VALUE_STRING) && name.equals(parser.currentName())) {
-                    return parser.getString();
-                }
-            }
-        }
-        throw new AssertionError("ChromeDriver's answer has no " + name + ": " + json);
-    }
-
-    private static String array(List<String> texts) {
-        return texts.stream().map(Browser::quoted).collect(Collectors.joining(",", "[", "]"));
-    }
-
-    private static String quoted(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
+        return JSON.readTree(response.body()).required("value");
     }
 
     @Override

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the alert rules, the dashboard's queries and the metrics of real nodes with Prometheus's {@code promtool}. */
 @Tag(Group.COMPAT)
@@ -68,12 +66,8 @@ final class MonitoringE2E {
 
     @Test
     void theDashboardIsJsonAndItsQueriesAreValid() throws Exception {
-        try (JsonParser json =
-                new JsonFactory().createParser(ObjectReadContext.empty(), MonitoringFiles.DASHBOARD.toFile())) {
-            json.nextToken();
-            json.skipChildren();
-            assertThat(json.nextToken()).isNull();
-        }
+        assertThat(JsonMapper.shared().readTree(MonitoringFiles.DASHBOARD).isObject())
+                .isTrue();
         StringBuilder rules = new StringBuilder("groups:\n  - name: dashboard\n    rules:\n");
         for (Query query : MonitoringFiles.dashboard()) {
             rules.append("      - {record: query, expr: '%s'}\n".formatted(query.expression()));

@@ -1,8 +1,10 @@
 package io.github.raftns.lab.rocketmq;
 
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RouteText;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.RawFrame;
@@ -34,8 +36,6 @@ public final class RawMessageClient implements AutoCloseable {
     /** The timeout of a request, which is that of a stock client. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Pattern BROKER_DATA = Pattern.compile("\\{[^{}]*\"brokerAddrs\":\\{[^{}]*}[^{}]*}");
-    private static final Pattern MASTER = Pattern.compile("[{,]\"?0\"?:\"([^\"]+)\"");
     private static final Pattern NEXT_OFFSET = Pattern.compile("\"nextBeginOffset\":\"(\\d+)\"");
     private static final Pattern NUMBER = Pattern.compile("<message (\\d+)>");
 
@@ -65,13 +65,15 @@ public final class RawMessageClient implements AutoCloseable {
 
     /** Returns the address that the topic's route has under id 0 of this broker name. */
     public Optional<HostPort> routedMaster(HostPort nameServer, String brokerName) throws IOException {
-        return BROKER_DATA
-                .matcher(ask(nameServer, GET_ROUTEINFO_BY_TOPIC, Map.of(), "").bodyText())
-                .results()
-                .filter(data -> data.group().contains("\"brokerName\":\"" + brokerName + "\""))
-                .flatMap(data -> MASTER.matcher(data.group()).results())
-                .map(master -> HostPort.parse(master.group(1)))
-                .findFirst();
+        RawFrame route = ask(nameServer, GET_ROUTEINFO_BY_TOPIC, Map.of(), "");
+        if (route.code() != SUCCESS) {
+            return Optional.empty();
+        }
+        return RouteText.parse(route.bodyText()).groups().stream()
+                .filter(group -> group.name().value().equals(brokerName))
+                .findFirst()
+                .map(group -> group.addresses().get(BrokerId.MASTER))
+                .map(master -> HostPort.parse(master.value()));
     }
 
     /** Returns whether the broker has acknowledged the message, which a stock client reports as {@code SEND_OK}. */

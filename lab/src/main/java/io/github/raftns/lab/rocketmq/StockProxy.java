@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Runs RocketMQ's unmodified proxy on loopback.
@@ -90,10 +90,7 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
 
     /** The proxy also reads numbers and switches from strings. */
     private static Path writeSettings(Path home, ProxySpec spec) {
-        String json = spec.settings().entrySet().stream()
-                .map(setting -> "\"%s\": \"%s\""
-                        .formatted(setting.getKey(), setting.getValue().replace("\"", "\\\"")))
-                .collect(Collectors.joining(",\n", "{", "}"));
+        String json = JsonRecords.MAPPER.writeValueAsString(spec.settings());
         try {
             Files.createDirectories(home.resolve("conf")); // 5.2 writes its empty ACL there
             return Files.writeString(home.resolve("rmq-proxy.json"), json);

@@ -38,7 +38,10 @@ final class StockKvFile {
         }
     }
 
-    /** The file has the form {@code {"configTable": {NAMESPACE: {KEY: VALUE}}}}. */
+    /**
+     * The file has the form {@code {"configTable": {NAMESPACE: {KEY: VALUE}}}}. It is read token by token, because
+     * loading the mapper would delay the node's start by up to half a second.
+     */
     private void readKeys(JsonParser json) {
         while (json.nextToken() != null) {
             TokenStreamContext place = json.streamReadContext();

@@ -14,7 +14,12 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 
-/** Decodes the requests of RocketMQ's controller protocol. Stateless. */
+/**
+ * Decodes the requests of RocketMQ's controller protocol. Stateless.
+ *
+ * <p>It reads the two bodies token by token, because the mapper's first use would stop an event loop that serves
+ * lookups and brokers' heartbeats for up to half a second, perhaps in the middle of a failover.
+ */
 public final class ControllerRequests {
     /** The body limit. It fits the names of thousands of groups, and is low because event loops parse the body. */
     private static final int BODY_BYTES_MAX = 256 << 10;

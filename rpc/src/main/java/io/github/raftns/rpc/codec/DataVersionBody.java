@@ -9,6 +9,8 @@ import tools.jackson.core.JsonParser;
 /**
  * Encodes and decodes the JSON of a {@link DataVersion}, which is the body of {@code QUERY_DATA_VERSION} (code 322) and
  * of its reply, and part of every registration.
+ *
+ * <p>It does without the mapper, whose first use would stop an event loop that serves lookups for up to half a second.
  */
 public final class DataVersionBody {
     /** The size limit of the fast parser, which is enough for three numbers and their names. */

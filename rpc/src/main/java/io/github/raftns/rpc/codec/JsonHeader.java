@@ -7,7 +7,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Parses a JSON header. Unknown fields are skipped; absent numbers are 0. */
+/**
+ * Parses a JSON header. Unknown fields are skipped; absent numbers are 0. It reads token by token, because the mapper's
+ * first use would stop an event loop that serves lookups for up to half a second.
+ */
 final class JsonHeader {
     private static final int USUAL_BYTES = 1 << 10;
 

@@ -1,11 +1,11 @@
 package io.github.raftns.rpc.codec;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes the items of one namespace ({@code KVTable}) in the legacy dialect, as the reply body of
@@ -13,6 +13,10 @@ import tools.jackson.core.JsonParser;
  */
 public final class KvTableBody {
     private static final int ITEM_BYTES = 64;
+
+    record Table(
+            @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.AS_EMPTY)
+            SortedMap<String, String> table) {}
 
     private KvTableBody() {}
 
@@ -32,23 +36,6 @@ public final class KvTableBody {
 
     /** @throws BodyException if the body is not a valid {@code KVTable} */
     public static SortedMap<String, String> decode(EncodedBody body) throws BodyException {
-        return JsonBody.read(body.buffer(), "key-value table", KvTableBody::read);
-    }
-
-    private static SortedMap<String, String> read(JsonParser parser) throws BodyException {
-        SortedMap<String, String> items = new TreeMap<>();
-        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-            parser.nextToken();
-            if (!name.equals("table") || !JsonValues.startsObject(parser, name)) {
-                parser.skipChildren();
-                continue;
-            }
-            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
-                parser.nextToken();
-                String value = JsonValues.text(parser, name);
-                items.put(key, value == null ? "" : value);
-            }
-        }
-        return items;
+        return JsonRecords.decode(body, "key-value table", Table.class, Table::table);
     }
 }

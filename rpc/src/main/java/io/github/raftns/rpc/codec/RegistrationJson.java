@@ -10,6 +10,9 @@ import tools.jackson.core.JsonToken;
 /**
  * Parses the JSON body of a registration of 4.9 or 5.x as a stream, by its fields and not by the sender's version. One
  * thread, one body.
+ *
+ * <p>It reads token by token, so that {@link BodyLimits} stops a large table before that is in memory, and so that the
+ * first registration does not wait half a second for the mapper.
  */
 final class RegistrationJson {
     private static final String TOPICS = "topicConfigTable";

@@ -13,7 +13,12 @@ import java.util.TreeMap;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Reads a {@code TopicRouteData} as clients get it, in either dialect. One thread, one body. */
+/**
+ * Reads a {@code TopicRouteData} as clients get it, in either dialect. One thread, one body.
+ *
+ * <p>It reads token by token, because the mapper's first use would add up to half a second to a client's first lookup
+ * and to {@code ns route}, which takes about as long in all.
+ */
 final class RouteJsonReader {
     private final List<RouteGroup> groups = new ArrayList<>();
     private final List<RouteQueues> queues = new ArrayList<>();

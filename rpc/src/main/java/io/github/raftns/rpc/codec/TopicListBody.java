@@ -10,6 +10,9 @@ import tools.jackson.core.JsonParser;
 /**
  * Encodes and decodes {@code TopicList}, the reply body of {@code ALL_TOPICS} (code 206), in the legacy dialect, in the
  * order given. Any thread.
+ *
+ * <p>It reads token by token, so that a program which only lists the topics does not wait up to half a second for the
+ * mapper.
  */
 public final class TopicListBody {
     private static final int NAME_BYTES = 32;

@@ -15,6 +15,9 @@ import tools.jackson.core.JsonToken;
 /**
  * Decodes the body of {@code REGISTER_TOPIC} (code 217): a {@code TopicRouteData} of which only {@code queueDatas}
  * counts. Any thread.
+ *
+ * <p>It reads token by token, because the mapper's first use would stop an event loop that serves lookups for up to
+ * half a second.
  */
 final class TopicQueuesBody {
     /** The most entries for one topic. There is one for each broker name, and a cluster has some hundreds. */

@@ -3,6 +3,7 @@ package io.github.raftns.rpc.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.TextFormat;
 import io.github.raftns.rpc.message.ClusterInfo;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.RouteQueues;
@@ -16,14 +17,18 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -105,10 +110,88 @@ class ReplyDecodingTest {
                 .hasMessageNotContaining("Exception");
     }
 
+    @Test
+    void nullsAndMissingFieldsAreEmptyAndTheLastOfTwoEqualKeysCounts() throws BodyException {
+        assertThat(KvTableBody.decode(json("{}"))).isEmpty();
+        assertThat(KvTableBody.decode(json("{table:{a:'first',a:'last',b:null,0:1},other:[{}]}")))
+                .isEqualTo(Map.of("a", "last", "b", "", "0", "1"));
+
+        ClusterInfo info = ClusterInfoBody.decode(json("""
+                {brokerAddrTable:{'broker-a':{brokerName:'broker-a',
+                cluster:'D',cluster:'CL',enableActingMaster:'true'}},
+                clusterAddrTable:{CL:[null,'broker-a'],D:null}}"""));
+        assertThat(info.groups()).isEqualTo(Map.of(PLAIN, group(PLAIN, true, null, Map.of())));
+        assertThat(info.clusters())
+                .isEqualTo(Map.of(new ClusterName("CL"), Set.of(PLAIN), new ClusterName("D"), Set.of()));
+
+        assertThat(ReplicasInfoBody.decode(json("{replicasInfoTable:{a:null,b:{masterAddress:null,masterEpoch:'3'}}}")))
+                .containsExactly(FailoverStatus.newBuilder()
+                        .setName("b")
+                        .setMasterEpoch(3)
+                        .build());
+    }
+
+    @Test
+    void failoverGroupsAreReadAsTheyWereWritten() throws Exception {
+        FailoverStatus group = TextFormat.parse("""
+                name: "a" master_id: 2 master_address: "h:2" master_epoch: 3 sync_state_set_epoch: 4
+                replicas { id: 2 address: "h:2" in_sync: true alive: true }
+                replicas { id: 1 address: "h:1" }
+                """, FailoverStatus.class);
+
+        assertThat(ReplicasInfoBody.decode(ReplicasInfoBody.encode(List.of(group))))
+                .containsExactly(group);
+        assertThat(ReplicasInfoBody.names(List.of("a", "b\""))).isEqualTo(json("['a','b\\'']"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {replicasInfoTable:[]}                             | replicasInfoTable: expected an object
+            {replicasInfoTable:{a:1}}                          | replicasInfoTable.a: expected an object
+            {replicasInfoTable:{a:{inSyncReplicas:{}}}}        | a.inSyncReplicas: expected an array
+            {replicasInfoTable:{a:{masterAddress:[]}}}         | a.masterAddress: expected a text
+            {replicasInfoTable:{a:{masterEpoch:1.5}}}          | a.masterEpoch: expected a whole number
+            {replicasInfoTable:{a:{masterEpoch:4294967296}}}   | a.masterEpoch: the number is out of range
+            {replicasInfoTable:{a:{inSyncReplicas:[{alive:{}}]}}} | a.inSyncReplicas.0.alive: expected true or false
+            {} {}                                              | something follows the object
+            {a:NaN}                                            | Non-standard token 'NaN', at line 1
+            {/**/}                                             | comment?, at line 1
+            """)
+    void aRefusalNamesTheFieldAndNoClass(String body, String problem) {
+        assertThatThrownBy(() -> ReplicasInfoBody.decode(json(body)))
+                .isInstanceOf(BodyException.class)
+                .hasMessageStartingWith("the list of groups: ")
+                .hasMessageContaining(problem)
+                .hasMessageNotContainingAny("`", "java", "Feature");
+    }
+
+    @Test
+    void aBodyThatTheMapperReadsIsBoundedAndInUtf8() {
+        assertThatThrownBy(() -> KvTableBody.decode(json("{other:" + "[".repeat(64) + "]".repeat(64) + "}")))
+                .hasMessageEndingWith("exceeds the maximum allowed (64)");
+        assertThatThrownBy(() -> KvTableBody.decode(json("{table:{a:'" + "x".repeat(2 << 20) + "'}}")))
+                .hasMessageEndingWith("exceeds the maximum allowed (1048576)");
+        byte[] latin = "{table:{a:\"\u00ff\"}}".getBytes(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> KvTableBody.decode(EncodedBody.owning(latin)))
+                .hasMessageEndingWith("the text is not UTF-8");
+    }
+
     /** One byte in any place, or an end at any place: a value or the declared exception. */
     @Test
     void damagedBodiesAreRefusedOrReadAndNothingElse() {
-        byte[] whole = RouteBody.encode(ROUTE, BodyDialect.STANDARD).toByteArray();
+        damage(RouteBody.encode(ROUTE, BodyDialect.STANDARD), RouteBody::decode);
+        ClusterInfo info = new ClusterInfo(
+                new TreeMap<>(Map.of(ODD, ROUTE.groups().getFirst())),
+                new TreeMap<>(Map.of(new ClusterName("CL"), new TreeSet<>(List.of(ODD)))));
+        damage(ClusterInfoBody.encode(info), ClusterInfoBody::decode);
+    }
+
+    private interface Decoder {
+        Object decode(EncodedBody body) throws BodyException;
+    }
+
+    private static void damage(EncodedBody body, Decoder decoder) {
+        byte[] whole = body.toByteArray();
         Random random = new Random(7);
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged =
@@ -117,11 +200,16 @@ class ReplyDecodingTest {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
             try {
-                assertThat(RouteBody.decode(EncodedBody.owning(damaged))).isNotNull();
+                assertThat(decoder.decode(EncodedBody.owning(damaged))).isNotNull();
             } catch (BodyException declared) {
                 assertThat(declared.getMessage()).isNotEmpty();
             }
         }
+    }
+
+    /** Returns the text with double quotes in place of single ones. */
+    private static EncodedBody json(String text) {
+        return EncodedBody.utf8(text.replace('\'', '"'));
     }
 
     private static RouteGroup group(BrokerName name, boolean acting, String zone, Map<Long, String> addresses) {

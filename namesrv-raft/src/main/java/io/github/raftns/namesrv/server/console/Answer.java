@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.server.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.server.http.RequestFailed;
+import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.model.EncodedBody;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Holds a member's successful reply to a native request.
@@ -13,6 +14,11 @@ import tools.jackson.core.JsonGenerator;
  * @param fromLeader whether this node took that member for the leader when it asked
  */
 record Answer(Member member, boolean fromLeader, EncodedBody body) {
+    record Relayed(
+            String answeredBy,
+            boolean fromLeader,
+            @JsonUnwrapped Object content) {}
+
     <T> T parse(Parser<T> parser) {
         try {
             return parser.parseFrom(body.buffer());
@@ -22,8 +28,8 @@ record Answer(Member member, boolean fromLeader, EncodedBody body) {
         }
     }
 
-    void writeSource(JsonGenerator json) {
-        json.writeStringProperty("answeredBy", member.id().value());
-        json.writeBooleanProperty("fromLeader", fromLeader);
+    /** Returns the response that names the member, and then has the fields of the given record. */
+    Response response(Object content) {
+        return Response.json(new Relayed(member.id().value(), fromLeader, content));
     }
 }

@@ -1,8 +1,10 @@
 package io.github.raftns.namesrv.server.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.inspect.LostBrokers.Departure;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.FenceText;
@@ -15,12 +17,15 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +37,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /** Selects the rows of {@code /api/brokers} from a list of brokers, and counts the states of all rows. */
 final class BrokerList {
@@ -44,6 +48,29 @@ final class BrokerList {
     private final Set<BrokerState> wanted;
     private final boolean exactly;
     private final int limit;
+
+    record Page(
+            long index,
+            int total,
+            long running,
+            Map<BrokerState, Long> counts,
+            Map<String, Long> combinations,
+            int matches,
+            List<ShownRow> rows,
+            Lost lost) {}
+
+    @JsonInclude(Include.NON_ABSENT)
+    record ShownRow(
+            String name,
+            Set<BrokerState> states,
+            Optional<BrokerRow> broker,
+            Optional<String> version,
+            Optional<ShownReplica> replica,
+            Optional<WriteMask> mask) {}
+
+    record ShownReplica(String cluster, @JsonUnwrapped FailoverStatus.Replica replica) {}
+
+    record Lost(int total, int matches, List<LostBroker> rows) {}
 
     private record Row(
             String name,
@@ -61,6 +88,16 @@ final class BrokerList {
             }
             return states;
         }
+
+        ShownRow shown(Map<BrokerIdentity, String> versions) {
+            return new ShownRow(
+                    name,
+                    states(),
+                    broker,
+                    broker.map(BrokerList::identity).map(versions::get),
+                    replica.map(each -> new ShownReplica(each.group().getCluster(), each.replica())),
+                    mask);
+        }
     }
 
     /**
@@ -75,39 +112,27 @@ final class BrokerList {
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, RegisteredBrokers table, Map<BrokerIdentity, String> versions) {
+    Page page(RegisteredBrokers table, Map<BrokerIdentity, String> versions, List<Departure> lost) {
         List<Row> all = rows(table);
         List<Row> matches = all.stream().filter(this::matches).toList();
-        json.writeNumberProperty("index", table.getIndex());
-        json.writeNumberProperty("total", all.size());
-        json.writeNumberProperty(
-                "running",
-                all.stream()
-                        .filter(row -> Collections.disjoint(row.states(), NOT_RUNNING))
-                        .count());
-        json.writeObjectPropertyStart("counts");
+        long running = all.stream()
+                .filter(row -> Collections.disjoint(row.states(), NOT_RUNNING))
+                .count();
+        Map<BrokerState, Long> counts = new EnumMap<>(BrokerState.class);
         for (BrokerState state : BrokerState.values()) {
-            json.writeNumberProperty(
-                    state.toString(),
+            counts.put(
+                    state,
                     all.stream().filter(row -> row.states().contains(state)).count());
         }
-        json.writeEndObject();
         Map<String, Long> combinations = all.stream()
                 .collect(Collectors.groupingBy(
                         row -> row.states().stream().map(BrokerState::toString).collect(Collectors.joining(",")),
                         TreeMap::new,
                         Collectors.counting()));
-        json.writeObjectPropertyStart("combinations");
-        for (Map.Entry<String, Long> combination : combinations.entrySet()) {
-            json.writeNumberProperty(combination.getKey(), combination.getValue());
-        }
-        json.writeEndObject();
-        json.writeNumberProperty("matches", matches.size());
-        json.writeArrayPropertyStart("rows");
-        for (Row row : matches.subList(0, Math.min(limit, matches.size()))) {
-            write(json, row, row.broker().map(BrokerList::identity).map(versions::get));
-        }
-        json.writeEndArray();
+        List<ShownRow> rows =
+                matches.stream().limit(limit).map(row -> row.shown(versions)).toList();
+        return new Page(
+                table.getIndex(), all.size(), running, counts, combinations, matches.size(), rows, lost(table, lost));
     }
 
     /** Says that a broker, or a name without one, is in a state other than live. */
@@ -157,7 +182,7 @@ final class BrokerList {
                 .toList();
     }
 
-    void writeLost(JsonGenerator json, RegisteredBrokers table, List<Departure> lost) {
+    private Lost lost(RegisteredBrokers table, List<Departure> lost) {
         List<Departure> all = withoutRows(table, lost);
         List<Departure> matches = all.stream()
                 .filter(left -> isSought(
@@ -165,15 +190,10 @@ final class BrokerList {
                         Stream.of(left.name().value(), left.replica().address().value())))
                 .sorted(Comparator.comparing(left -> left.name().value(), NaturalOrder::compare))
                 .toList();
-        json.writeObjectPropertyStart("lost");
-        json.writeNumberProperty("total", all.size());
-        json.writeNumberProperty("matches", matches.size());
-        json.writeArrayPropertyStart("rows");
-        for (Departure left : matches.subList(0, Math.min(limit, matches.size()))) {
-            MessageJson.write(json, left.row());
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        return new Lost(
+                all.size(),
+                matches.size(),
+                matches.stream().limit(limit).map(Departure::row).toList());
     }
 
     private static List<Row> rows(RegisteredBrokers table) {
@@ -240,34 +260,6 @@ final class BrokerList {
     private boolean isSought(String name, Stream<String> texts) {
         return (onlyName.isEmpty() || onlyName.equals(name))
                 && texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
-    }
-
-    private static void write(JsonGenerator json, Row row, Optional<String> version) {
-        json.writeStartObject();
-        json.writeStringProperty("name", row.name());
-        json.writeArrayPropertyStart("states");
-        for (BrokerState state : row.states()) {
-            json.writeString(state.toString());
-        }
-        json.writeEndArray();
-        if (row.broker().isPresent()) {
-            json.writeName("broker");
-            MessageJson.write(json, row.broker().get());
-        }
-        if (version.isPresent()) {
-            json.writeStringProperty("version", version.get());
-        }
-        if (row.replica().isPresent()) {
-            json.writeObjectPropertyStart("replica");
-            json.writeStringProperty("cluster", row.replica().get().group().getCluster());
-            MessageJson.writeFields(json, row.replica().get().replica());
-            json.writeEndObject();
-        }
-        if (row.mask().isPresent()) {
-            json.writeName("mask");
-            MessageJson.write(json, row.mask().get());
-        }
-        json.writeEndObject();
     }
 
     /** Reads the names of states that are separated by commas. No name means all states. */

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.server.console;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.message.RequestCode;
@@ -43,7 +42,7 @@ final class ClusterClients {
     private static Response response(Map<Member, CompletableFuture<Answer>> answers, int limit) {
         List<MissingNode> missing = new ArrayList<>();
         Map<String, ClientList> lists = lists(answers, missing);
-        return Response.json(json -> MessageJson.writeFields(json, ClientLists.merge(lists, missing, limit)));
+        return Response.json(ClientLists.merge(lists, missing, limit));
     }
 
     /** @param missing receives the members that return no list */

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.server.console;
 import io.github.raftns.namesrv.server.http.Request;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +22,8 @@ final class ClusterReport {
     private final Console.Node node;
     private CompletableFuture<Response> latest; // null before the first request
     private long begunNanos;
+
+    record Page(ClusterSummary cluster, List<NodeStatus> statuses) {}
 
     ClusterReport(Console.Node node) {
         this.node = node;
@@ -47,14 +49,6 @@ final class ClusterReport {
         if (!members.hasCluster()) {
             throw RequestFailed.unavailable(members.getMessage());
         }
-        return Response.json(json -> {
-            json.writeName("cluster");
-            MessageJson.write(json, members.getCluster());
-            json.writeArrayPropertyStart("statuses");
-            for (NodeStatus status : statuses) {
-                MessageJson.write(json, status);
-            }
-            json.writeEndArray();
-        });
+        return Response.json(new Page(members.getCluster(), statuses));
     }
 }

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.server.console;
 
-import com.google.protobuf.Message;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.server.http.Request;
@@ -14,7 +14,6 @@ import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.inspect.EventPages;
@@ -47,7 +46,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JsonGenerator;
 
 /** Answers the routes of the web console. None of them changes anything. */
 public final class Console {
@@ -91,6 +89,28 @@ public final class Console {
             LongSupplier lookups,
             LongSupplier registrations) {}
 
+    /** @param load null while the node serves no clients */
+    record NodePage(
+            String nodeId,
+            String version,
+            long timeMillis,
+            @JsonUnwrapped Readiness readiness,
+            boolean serving,
+            @JsonUnwrapped Load load) {}
+
+    record Load(int brokers, int topics, List<String> clusters, long lookups, long registrations) {}
+
+    record UnroutedPage(
+            int withoutRoute,
+            int withoutMaster,
+            int unnamed,
+            int closed,
+            @JsonUnwrapped TopicSearch.Page topics) {}
+
+    record Explained(TopicExplanation explanation) {}
+
+    record Events(EventPage page) {}
+
     private Console(Node node) {
         this.node = node;
         clusterWithCallers = new ClusterReport(node);
@@ -125,27 +145,24 @@ public final class Console {
     }
 
     private Response describeNode() {
-        Optional<Serving> runtime = node.runtime().get();
-        return Response.json(json -> {
-            json.writeStringProperty("nodeId", node.self().id().value());
-            json.writeStringProperty("version", node.version());
-            json.writeNumberProperty("timeMillis", node.wallClock().millis());
-            node.readiness().get().writeFields(json);
-            json.writeBooleanProperty("serving", runtime.isPresent());
-            if (runtime.isPresent()) {
-                RouteView view = runtime.get().view().get();
-                json.writeNumberProperty("brokers", view.brokerCount());
-                json.writeNumberProperty("topics", view.topicCount());
-                json.writeArrayPropertyStart("clusters");
-                for (String name : clustersOf(view)) {
-                    json.writeString(name);
-                }
-                json.writeEndArray();
-                json.writeNumberProperty("lookups", runtime.get().lookups().getAsLong());
-                json.writeNumberProperty(
-                        "registrations", runtime.get().registrations().getAsLong());
-            }
-        });
+        Optional<Load> load = node.runtime().get().map(Console::loadOf);
+        return Response.json(new NodePage(
+                node.self().id().value(),
+                node.version(),
+                node.wallClock().millis(),
+                node.readiness().get(),
+                load.isPresent(),
+                load.orElse(null)));
+    }
+
+    private static Load loadOf(Serving runtime) {
+        RouteView view = runtime.view().get();
+        return new Load(
+                view.brokerCount(),
+                view.topicCount(),
+                clustersOf(view),
+                runtime.lookups().getAsLong(),
+                runtime.registrations().getAsLong());
     }
 
     private static List<String> clustersOf(RouteView view) {
@@ -169,38 +186,31 @@ public final class Console {
                 limit(request));
         Serving runtime = runtime();
         String only = name(request, "cluster");
-        return fromRegisteredBrokers(request, (json, table) -> {
-            list.write(json, table, runtime.brokerVersions().get());
+        return fromRegisteredBrokers(request, table -> {
             RouteView view = runtime.view().get();
             // A broker name that has left the view has no known cluster, so the filter keeps its lost brokers.
-            list.writeLost(
-                    json,
-                    table,
-                    runtime.lostBrokers().of(view).stream()
-                            .filter(lost -> only.isBlank()
-                                    || view.group(lost.name()) == null
-                                    || view.group(lost.name()).isOf(new ClusterName(only)))
-                            .toList());
+            List<LostBrokers.Departure> lost = runtime.lostBrokers().of(view).stream()
+                    .filter(left -> only.isBlank()
+                            || view.group(left.name()) == null
+                            || view.group(left.name()).isOf(new ClusterName(only)))
+                    .toList();
+            return list.page(table, runtime.brokerVersions().get(), lost);
         });
     }
 
     private CompletionStage<Response> groups(Request request) {
-        return fromRegisteredBrokers(request, new GroupList(name(request, "search"), limit(request))::write);
+        return fromRegisteredBrokers(request, new GroupList(name(request, "search"), limit(request))::page);
     }
 
-    private interface TableWriter {
-        void write(JsonGenerator json, RegisteredBrokers table);
-    }
-
-    private CompletionStage<Response> fromRegisteredBrokers(Request request, TableWriter list) {
+    private CompletionStage<Response> fromRegisteredBrokers(Request request, Function<RegisteredBrokers, ?> page) {
         String only = name(request, "cluster");
         return registeredBrokers()
                 .thenApplyAsync(
-                        answer -> Response.json(json -> {
-                            answer.writeSource(json);
+                        answer -> {
                             RegisteredBrokers all = answer.parse(RegisteredBrokers.parser());
-                            list.write(json, only.isBlank() ? all : BrokerFilters.ofCluster(all, only::equals));
-                        }),
+                            return answer.response(
+                                    page.apply(only.isBlank() ? all : BrokerFilters.ofCluster(all, only::equals)));
+                        },
                         request.executor());
     }
 
@@ -227,7 +237,7 @@ public final class Console {
                 : view.topicsOf(new BrokerName(broker)).names().stream()
                         .filter(topic -> view.hasTopic(topic, name -> isShown.test(view.group(name))))
                         .toList();
-        return Response.json(json -> search.write(json, view, topics));
+        return Response.json(search.page(view, topics));
     }
 
     private Response unrouted(Request request) {
@@ -236,14 +246,13 @@ public final class Console {
         RouteView view = runtime.view().get();
         UnroutedTopics unrouted = runtime.lostBrokers().unroutedTopics(view);
         List<TopicName> closed = unrouted.findClosed();
-        return Response.json(json -> {
-            json.writeNumberProperty("withoutRoute", unrouted.countWithoutRoute());
-            json.writeNumberProperty("withoutMaster", unrouted.countWithoutMaster());
-            json.writeNumberProperty("unnamed", unrouted.countUnnamed());
-            json.writeNumberProperty("closed", closed.size());
-            search.write(
-                    json, view, Stream.concat(unrouted.names(), closed.stream()).toList());
-        });
+        return Response.json(new UnroutedPage(
+                unrouted.countWithoutRoute(),
+                unrouted.countWithoutMaster(),
+                unrouted.countUnnamed(),
+                closed.size(),
+                search.page(
+                        view, Stream.concat(unrouted.names(), closed.stream()).toList())));
     }
 
     private static TopicSearch topicSearch(Request request) {
@@ -253,7 +262,7 @@ public final class Console {
     private Response items(Request request) {
         KvSearch search = new KvSearch(name(request, "search"), limit(request));
         RouteView view = runtime().view().get();
-        return Response.json(json -> search.write(json, view));
+        return Response.json(search.page(view));
     }
 
     /** Only the leader knows which replicas are alive. If no node answers, this node's own problems are still shown. */
@@ -284,7 +293,7 @@ public final class Console {
                             withStates ? BrokerList.withoutRows(table, lost) : lost,
                             AvoidedBrokers.findings(clients),
                             node.wallClock().millis());
-                    return Response.json(json -> problems.write(json, limit));
+                    return Response.json(problems.page(limit));
                 },
                 request.executor());
     }
@@ -302,10 +311,8 @@ public final class Console {
         return members.askLeader(RequestCode.EXPLAIN_TOPIC, question.toByteArray())
                 .thenCombineAsync(
                         ClusterClients.brokerLists(members, request.executor()),
-                        (answer, clients) -> relayed(
-                                answer,
-                                "explanation",
-                                AvoidedBrokers.addTo(answer.parse(TopicExplanation.parser()), clients)),
+                        (answer, clients) -> answer.response(
+                                new Explained(AvoidedBrokers.addTo(answer.parse(TopicExplanation.parser()), clients))),
                         request.executor());
     }
 
@@ -321,16 +328,7 @@ public final class Console {
                 .onBehalfOf(request)
                 .askLeader(RequestCode.LIST_EVENTS, query.toByteArray())
                 .thenApplyAsync(
-                        answer -> relayed(answer, "page", answer.parse(EventPage.parser())), request.executor());
-    }
-
-    /** Returns the whole reply to a native request under the name {@code field}. */
-    private static Response relayed(Answer answer, String field, Message reply) {
-        return Response.json(json -> {
-            answer.writeSource(json);
-            json.writeName(field);
-            MessageJson.write(json, reply);
-        });
+                        answer -> answer.response(new Events(answer.parse(EventPage.parser()))), request.executor());
     }
 
     private Serving runtime() {

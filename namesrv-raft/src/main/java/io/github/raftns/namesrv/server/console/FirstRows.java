@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.console;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -29,7 +30,7 @@ final class FirstRows<T> {
         return count;
     }
 
-    Iterable<T> rows() {
-        return rows;
+    List<T> rows() {
+        return List.copyOf(rows);
     }
 }

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.server.console;
 
-import io.github.raftns.rpc.codec.MessageJson;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -10,47 +12,42 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /** Selects the rows of {@code /api/groups} from a list of brokers. The groups with the gravest findings come first. */
 final class GroupList {
     private final String search;
     private final int limit;
 
-    private record Row(FailoverStatus group, Optional<GroupFinding> finding) {}
+    record Page(long index, int total, int matches, List<Row> rows) {}
+
+    @JsonInclude(Include.NON_ABSENT)
+    record Row(@JsonUnwrapped FailoverStatus group, Optional<Finding> finding) {}
+
+    record Finding(GroupFinding.Kind kind, String detail, String advice) {
+        static Finding of(GroupFinding found) {
+            return new Finding(found.kind(), found.detail(), found.advice());
+        }
+    }
 
     GroupList(String search, int limit) {
         this.search = search.toLowerCase(Locale.ROOT);
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, RegisteredBrokers table) {
+    Page page(RegisteredBrokers table) {
         List<Row> matches = GroupHealth.of(table.getGroupsList(), table).stream()
                 .filter(health -> matches(health.group()))
-                .map(health -> new Row(health.group(), health.finding()))
+                .map(health -> new Row(health.group(), health.finding().map(Finding::of)))
                 .sorted(Comparator.comparing(
-                                (Row row) ->
-                                        row.finding().map(GroupFinding::kind).orElse(null),
+                                (Row row) -> row.finding().map(Finding::kind).orElse(null),
                                 Comparator.nullsLast(Comparator.naturalOrder()))
                         .thenComparing(row -> row.group().getName(), NaturalOrder::compare))
                 .toList();
-        json.writeNumberProperty("index", table.getIndex());
-        json.writeNumberProperty("total", table.getGroupsCount());
-        json.writeNumberProperty("matches", matches.size());
-        json.writeArrayPropertyStart("rows");
-        for (Row row : matches.subList(0, Math.min(limit, matches.size()))) {
-            json.writeStartObject();
-            MessageJson.writeFields(json, row.group());
-            if (row.finding().isPresent()) {
-                json.writeObjectPropertyStart("finding");
-                json.writeStringProperty("kind", row.finding().get().kind().toString());
-                json.writeStringProperty("detail", row.finding().get().detail());
-                json.writeStringProperty("advice", row.finding().get().advice());
-                json.writeEndObject();
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        return new Page(
+                table.getIndex(),
+                table.getGroupsCount(),
+                matches.size(),
+                matches.stream().limit(limit).toList());
     }
 
     private boolean matches(FailoverStatus group) {

@@ -4,23 +4,25 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import tools.jackson.core.JsonGenerator;
 
 /** Runs one search of {@code /api/kv} over the namespaces, keys and values of all items. */
 final class KvSearch {
     private final String search;
     private final int limit;
 
-    private record Item(String namespace, String key, String value) {}
+    record Page(long index, int total, int matches, List<Item> rows) {}
+
+    record Item(String namespace, String key, String value) {}
 
     KvSearch(String search, int limit) {
         this.search = search.toLowerCase(Locale.ROOT);
         this.limit = limit;
     }
 
-    void write(JsonGenerator json, RouteView view) {
+    Page page(RouteView view) {
         FirstRows<Item> matches = new FirstRows<>(
                 Comparator.comparing(Item::namespace, NaturalOrder::compare)
                         .thenComparing(Item::key, NaturalOrder::compare),
@@ -36,18 +38,7 @@ final class KvSearch {
             });
             total += items.size();
         }
-        json.writeNumberProperty("index", view.at().index().value());
-        json.writeNumberProperty("total", total);
-        json.writeNumberProperty("matches", matches.count());
-        json.writeArrayPropertyStart("rows");
-        for (Item item : matches.rows()) {
-            json.writeStartObject();
-            json.writeStringProperty("namespace", item.namespace());
-            json.writeStringProperty("key", item.key());
-            json.writeStringProperty("value", item.value());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        return new Page(view.at().index().value(), total, matches.count(), matches.rows());
     }
 
     private boolean matches(String text) {

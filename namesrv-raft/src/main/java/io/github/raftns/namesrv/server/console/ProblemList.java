@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.server.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
@@ -21,7 +24,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master, a successor or topics, the held groups, the lost and
@@ -34,7 +36,18 @@ final class ProblemList {
     /** Holds the detail and advice of those problems that have them. */
     private final Map<Subject, Text> texts = new HashMap<>();
 
-    private record Problem(String kind, String name, String address, long sinceMillis, String reason) {
+    record Page(int total, List<Row> rows) {}
+
+    /** @param text null if the problem has no detail and advice */
+    record Row(
+            @JsonUnwrapped Problem problem, @JsonUnwrapped Text text) {}
+
+    record Problem(
+            String kind,
+            String name,
+            String address,
+            long sinceMillis,
+            @JsonInclude(Include.NON_EMPTY) String reason) {
         Problem(String kind, String name, String address, long sinceMillis) {
             this(kind, name, address, sinceMillis, "");
         }
@@ -42,7 +55,7 @@ final class ProblemList {
 
     private record Subject(String kind, String name) {}
 
-    private record Text(String detail, String advice) {}
+    record Text(String detail, String advice) {}
 
     ProblemList(
             RouteView view,
@@ -127,25 +140,11 @@ final class ProblemList {
                 .forEach(problems::add);
     }
 
-    void write(JsonGenerator json, int limit) {
-        json.writeNumberProperty("total", problems.size());
-        json.writeArrayPropertyStart("rows");
-        for (Problem problem : problems.subList(0, Math.min(limit, problems.size()))) {
-            json.writeStartObject();
-            json.writeStringProperty("kind", problem.kind());
-            json.writeStringProperty("name", problem.name());
-            json.writeStringProperty("address", problem.address());
-            json.writeNumberProperty("sinceMillis", problem.sinceMillis());
-            if (!problem.reason().isEmpty()) {
-                json.writeStringProperty("reason", problem.reason());
-            }
-            Text text = texts.get(new Subject(problem.kind(), problem.name()));
-            if (text != null) {
-                json.writeStringProperty("detail", text.detail());
-                json.writeStringProperty("advice", text.advice());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    Page page(int limit) {
+        List<Row> rows = problems.stream()
+                .limit(limit)
+                .map(problem -> new Row(problem, texts.get(new Subject(problem.kind(), problem.name()))))
+                .toList();
+        return new Page(problems.size(), rows);
     }
 }

@@ -7,7 +7,6 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Runs one search of {@code /api/topics} or {@code /api/unrouted}. It walks over the topics once and keeps only the best
@@ -18,6 +17,10 @@ final class TopicSearch {
     private final boolean hideSystem;
     private final FirstRows<Match> best;
     private int hidden;
+
+    record Page(long index, int total, int matches, List<Row> rows, int hidden) {}
+
+    record Row(String name, int brokerNames, boolean hasRoute) {}
 
     private record Match(TopicName topic, boolean isPrefix) {}
 
@@ -30,23 +33,14 @@ final class TopicSearch {
                 limit);
     }
 
-    void write(JsonGenerator json, RouteView view, List<TopicName> topics) {
+    Page page(RouteView view, List<TopicName> topics) {
         SystemTopics system = MissingTopics.systemTopicsOf(view);
         topics.forEach(topic -> consider(topic, system));
-        json.writeNumberProperty("index", view.at().index().value());
-        json.writeNumberProperty("total", view.topicCount());
-        json.writeNumberProperty("matches", best.count());
-        json.writeArrayPropertyStart("rows");
-        for (Match match : best.rows()) {
-            json.writeStartObject();
-            json.writeStringProperty("name", match.topic().value());
-            json.writeNumberProperty(
-                    "brokerNames", view.brokersOf(match.topic()).size());
-            json.writeBooleanProperty("hasRoute", view.hasRoute(match.topic()));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeNumberProperty("hidden", hidden);
+        List<Row> rows = best.rows().stream()
+                .map(Match::topic)
+                .map(topic -> new Row(topic.value(), view.brokersOf(topic).size(), view.hasRoute(topic)))
+                .toList();
+        return new Page(view.at().index().value(), view.topicCount(), best.count(), rows, hidden);
     }
 
     private void consider(TopicName topic, SystemTopics system) {

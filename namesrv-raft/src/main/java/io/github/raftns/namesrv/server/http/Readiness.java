@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.http;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Objects;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Says whether clients should use this node and, if not, why. It is the body of {@code /readyz}.
@@ -18,17 +18,8 @@ public record Readiness(boolean ready, String why, String role, long term, Strin
     }
 
     /** Returns whether the node is ready by itself, and not only because no other can answer better. */
+    @JsonIgnore
     public boolean isFullyReady() {
         return ready && why.isEmpty();
-    }
-
-    /** Writes the fields into an object that the caller has opened. */
-    public void writeFields(JsonGenerator json) {
-        json.writeBooleanProperty("ready", ready);
-        json.writeStringProperty("why", why);
-        json.writeStringProperty("role", role);
-        json.writeNumberProperty("term", term);
-        json.writeStringProperty("leader", leader);
-        json.writeNumberProperty("appliedIndex", appliedIndex);
     }
 }

@@ -1,30 +1,22 @@
 package io.github.raftns.namesrv.server.http;
 
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /** Holds the status, headers and body of an HTTP response. Immutable. */
 public final class Response {
-    private static final JsonFactory JSON = new JsonFactory();
+    static final String JSON_TYPE = "application/json";
 
     private final int status;
     private final Map<String, String> headers;
     private final byte[] body;
-
-    @FunctionalInterface
-    public interface Fields {
-        void write(JsonGenerator json);
-    }
 
     private Response(int status, Map<String, String> headers, byte[] body) {
         this.status = status;
@@ -41,15 +33,9 @@ public final class Response {
         return ok(type, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns status 200 with one JSON object. */
-    public static Response json(Fields fields) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
-            json.writeStartObject();
-            fields.write(json);
-            json.writeEndObject();
-        }
-        return ok("application/json", bytes.toByteArray());
+    /** Returns status 200 with a record as JSON. The first call loads the mapper, so only workers may call this. */
+    public static Response json(Object body) {
+        return ok(JSON_TYPE, JsonRecords.MAPPER.writeValueAsBytes(body));
     }
 
     static Response error(int status, String message) {
