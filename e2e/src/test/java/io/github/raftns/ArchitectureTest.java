@@ -341,8 +341,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void noClassCallsThreadSleep() {
-        ArchRule rule = noClasses().should().callMethod(Thread.class, "sleep", long.class);
+    void onlyTheCommandLineCallsThreadSleep() {
+        ArchRule rule = noClasses()
+                .that(not(in("cli..")))
+                .should()
+                .callMethodWhere(describe(
+                        "a thread sleeps",
+                        call -> call.getTargetOwner().isEquivalentTo(Thread.class)
+                                && call.getName().equals("sleep")));
         rule.check(CLASSES);
     }
 

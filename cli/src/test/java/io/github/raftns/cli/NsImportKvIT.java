@@ -210,8 +210,15 @@ class NsImportKvIT {
         Ns stopped = Ns.ask(cluster.all(), "import-kv", file);
 
         assertThat(stopped.code()).isEqualTo(1);
+        // The writes in flight reach the node in any order.
+        String firstRefused = IntStream.range(0, 1_000)
+                .mapToObj("k%03d"::formatted)
+                .filter(key -> cluster.node(1).kv("n", key) == null)
+                .findFirst()
+                .orElseThrow();
         assertThat(stopped.err())
-                .contains("n/k040 was not confirmed by " + cluster.node(1).address())
+                .contains("n/" + firstRefused + " was not confirmed by "
+                        + cluster.node(1).address())
                 .contains("it answers code 2: system busy; fix that and run the command again");
         assertThat(stopped.out()).contains("1000 items: 40 written", " not tried");
         assertThat(cluster.node(1).puts.get()).isLessThan(300);

@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Asks one node after another until one answers. */
@@ -12,16 +12,14 @@ public final class FirstAnswer {
     private FirstAnswer() {}
 
     /** @throws CliFailure when none answers, with every reason */
-    public static <T> Answer<T> of(
-            NsContext ns, Nodes nodes, List<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request)
+    public static <T> Answer<T> of(NsContext ns, Nodes nodes, List<HostPort> addresses, NodeConnection.Call<T> request)
             throws CliFailure {
         return first(ns, nodes, addresses, request, NodeFailure::ofRead);
     }
 
     /** Sends a change that is safe to repeat. A failure says whether the change may still take effect. */
     public static <T> Answer<T> toChange(
-            NsContext ns, Nodes nodes, List<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request)
-            throws CliFailure {
+            NsContext ns, Nodes nodes, List<HostPort> addresses, NodeConnection.Call<T> request) throws CliFailure {
         return first(ns, nodes, addresses, request, NodeFailure::ofChange);
     }
 
@@ -29,7 +27,7 @@ public final class FirstAnswer {
             NsContext ns,
             Nodes nodes,
             List<HostPort> addresses,
-            Function<NodeConnection, CompletableFuture<T>> request,
+            NodeConnection.Call<T> request,
             Function<List<NodeFailure>, CliFailure> ifNoneAnswers)
             throws CliFailure {
         List<NodeFailure> failures = new ArrayList<>();
@@ -45,8 +43,7 @@ public final class FirstAnswer {
     }
 
     /** Finds the members, and asks the leader before the others. */
-    public static <T> Answer<T> ofLeader(
-            NsContext ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
+    public static <T> Answer<T> ofLeader(NsContext ns, Nodes nodes, NodeConnection.Call<T> request) throws CliFailure {
         return of(ns, nodes, ClusterStatus.take(nodes, ns.addresses()).leaderFirst(), request);
     }
 

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.wire.Losses;
 import java.util.List;

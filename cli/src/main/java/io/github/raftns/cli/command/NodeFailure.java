@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.client.api.NameServerException;
 import java.util.LinkedHashMap;

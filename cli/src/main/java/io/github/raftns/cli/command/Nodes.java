@@ -1,6 +1,8 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.cli.node.NodeHttp;
@@ -9,19 +11,12 @@ import io.github.raftns.cli.topics.Progress;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
-/** Sends a request to one or several nodes at once, and waits for each with a deadline. Main thread only. */
+/** Sends a request to one or several nodes at once, and waits for each with a deadline. Thread-safe. */
 public final class Nodes implements AutoCloseable {
     private final NodeConnector client;
 
@@ -29,32 +24,18 @@ public final class Nodes implements AutoCloseable {
         this.client = client;
     }
 
-    public <T> Answer<T> ask(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) {
-        return askAll(List.of(address), request).get(0);
+    public <T> Answer<T> ask(HostPort address, NodeConnection.Call<T> request) {
+        return client.ask(address, request);
     }
 
     /** Returns one answer for each address, in the same order. */
-    public <T> List<Answer<T>> askAll(
-            Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
-        Map<HostPort, CompletableFuture<T>> asked = new HashMap<>();
-        for (HostPort address : addresses) {
-            asked.computeIfAbsent(address, to -> client.call(to, request));
-        }
-        return addresses.stream()
-                .map(address -> await(address, asked.get(address)))
-                .toList();
+    public <T> List<Answer<T>> askAll(Collection<HostPort> addresses, NodeConnection.Call<T> request) {
+        return InFlight.all(addresses, address -> ask(address, request));
     }
 
     /** Asks one node, for a caller that needs to know the kind of a failure. */
-    public <T> T call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) throws CallFailed {
-        try {
-            return client.call(address, request).join();
-        } catch (CompletionException fault) {
-            if (fault.getCause() instanceof CallFailed failed) {
-                throw failed;
-            }
-            throw fault;
-        }
+    public <T> T call(HostPort address, NodeConnection.Call<T> request) throws CallFailed {
+        return client.call(address, request);
     }
 
     public List<KvNamespace> kvNamespaces(HostPort address) throws CliFailure {
@@ -95,7 +76,7 @@ public final class Nodes implements AutoCloseable {
 
     /** Opens a connection, for a caller that sends many requests to one node. */
     public Answer<NodeConnection> open(HostPort address) {
-        return ask(address, CompletableFuture::completedFuture);
+        return ask(address, node -> node);
     }
 
     /** Returns the milliseconds since 1970. */
@@ -105,31 +86,16 @@ public final class Nodes implements AutoCloseable {
 
     /** Waits before the same request is sent again. */
     public void pause(Duration duration) {
-        CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(duration.toMillis(), TimeUnit.MILLISECONDS))
-                .join();
+        try {
+            Thread.sleep(duration);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the command was interrupted", interrupted);
+        }
     }
 
     @Override
     public void close() {
         client.close();
-    }
-
-    private static <T> Answer<T> await(HostPort address, CompletableFuture<T> future) {
-        return settled(address, future).join();
-    }
-
-    /** Wraps a future's outcome in an {@link Answer}. A {@link CallFailed} becomes the answer's failure. */
-    public static <T> CompletableFuture<Answer<T>> settled(HostPort address, CompletableFuture<T> future) {
-        return future.handle((value, fault) -> {
-            if (fault == null) {
-                return new Answer<>(address, value, null);
-            }
-            Throwable cause = Futures.cause(fault);
-            if (cause instanceof CallFailed reason) {
-                return new Answer<>(address, null, reason);
-            }
-            throw new CompletionException(cause);
-        });
     }
 }

@@ -19,12 +19,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 
 /**
  * Connects to RocketMQ's brokers. It shares nothing with a {@link NodeConnector}, so brokers and nodes never get each
- * other's key. Its futures fail only with {@link CallFailed}, whose message says what to do. It is thread-safe.
+ * other's key. The message of each {@link CallFailed} says what to do. It is thread-safe.
  */
 public final class BrokerConnector implements AutoCloseable {
     /** A broker sends all its consumer offsets in one reply. */
@@ -39,8 +38,8 @@ public final class BrokerConnector implements AutoCloseable {
 
     /** Sends requests over one connection that is never replaced, so a broker's restart fails the next request. */
     public interface Connection {
-        /** Fails unless the reply is a success, or has one of the expected codes. */
-        CompletableFuture<IncomingResponse> send(OutgoingRequest request, Set<Integer> expectedCodes);
+        /** Waits for the reply, and fails unless that is a success or has one of the expected codes. */
+        IncomingResponse send(OutgoingRequest request, Set<Integer> expectedCodes) throws CallFailed;
     }
 
     public BrokerConnector(Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
@@ -56,21 +55,27 @@ public final class BrokerConnector implements AutoCloseable {
                         ClientSecurity.of(tls, Optional.empty(), time).tls(), signer));
     }
 
+    /** Begins to connect, and returns at once. If that fails, so does each request. */
     public Connection connect(HostPort address) {
-        CompletableFuture<RpcConnection> connected = rpc.connect(address, timeout);
-        return (request, expectedCodes) -> connected
-                .thenCompose(connection -> connection.send(request, timeout))
-                .handle((response, fault) -> {
-                    if (fault != null) {
-                        boolean neverAnswered = !connected.isCompletedExceptionally()
-                                && !connected.join().hasRead();
-                        throw new CompletionException(unanswered(CallFailed.of(fault, timeout), neverAnswered));
-                    }
-                    if (isDenial(response) || !(response.isSuccess() || expectedCodes.contains(response.code()))) {
-                        throw new CompletionException(refused(response));
-                    }
-                    return response;
-                });
+        Future<RpcConnection> connected = rpc.connect(address, timeout);
+        return (request, expectedCodes) -> {
+            IncomingResponse response = send(connected, request);
+            if (isDenial(response) || !(response.isSuccess() || expectedCodes.contains(response.code()))) {
+                throw refused(response);
+            }
+            return response;
+        };
+    }
+
+    private IncomingResponse send(Future<RpcConnection> connected, OutgoingRequest request) throws CallFailed {
+        try {
+            return CallFailed.await(CallFailed.await(connected, timeout).send(request, timeout), timeout);
+        } catch (CallFailed failed) {
+            throw unanswered(
+                    failed,
+                    connected.state() == Future.State.SUCCESS
+                            && !connected.resultNow().hasRead());
+        }
     }
 
     private CallFailed unanswered(CallFailed failed, boolean connectedInVain) {

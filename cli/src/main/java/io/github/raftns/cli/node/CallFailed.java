@@ -5,11 +5,12 @@ import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.ResponseCode;
-import io.github.raftns.rpc.time.Futures;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLException;
 
 /** Reports a request that got no usable response. The message is one line that says why, without the node's address. */
@@ -86,12 +87,20 @@ public final class CallFailed extends Exception {
         return new CallFailed(Kind.NOT_PERMITTED, reason.isEmpty() ? "no permission" : reason, null);
     }
 
-    /** Converts the cause of a failed future. */
-    static CallFailed of(Throwable fault, Duration timeout) {
-        Throwable cause = Futures.cause(fault);
-        if (cause instanceof CallFailed already) {
-            return already;
+    /** Waits for a connection or a reply of the remoting client, which ends the wait at this timeout. */
+    static <T> T await(Future<T> pending, Duration timeout) throws CallFailed {
+        try {
+            return pending.get();
+        } catch (ExecutionException failed) {
+            throw of(failed.getCause(), timeout);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CallFailed(Kind.NO_ANSWER, "the wait for its answer was interrupted", interrupted);
         }
+    }
+
+    /** Converts a failure of the remoting client or the HTTP client. */
+    static CallFailed of(Throwable cause, Duration timeout) {
         if (cause.getCause() instanceof FrameException frame) {
             return frame.isHttp()
                     ? new CallFailed(

@@ -56,14 +56,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /**
  * Sends requests to one node, with a typed method for each. RocketMQ's own requests also work with a stock NameServer.
- * A future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for recounts), unless
- * the method takes its own. It fails only with {@link CallFailed}. Nothing is retried. The class is thread-safe.
+ * A method blocks until the reply comes, for at most the connector's timeout for each request ({@link
+ * #RECOUNT_TIMEOUT_FACTOR} times that for recounts), unless it takes its own. Nothing is retried. The class is
+ * thread-safe.
  */
 public final class NodeConnection implements AutoCloseable {
     /** A recount reads every row. */
@@ -74,6 +72,11 @@ public final class NodeConnection implements AutoCloseable {
     private final Duration timeout;
     private final boolean encrypted;
     private final NodeConnector.TokenSigner token;
+
+    /** Sends one or more requests to a node, and returns the result. */
+    public interface Call<T> {
+        T sendTo(NodeConnection node) throws CallFailed;
+    }
 
     NodeConnection(
             HostPort address,
@@ -96,72 +99,73 @@ public final class NodeConnection implements AutoCloseable {
      * Tells a node from a stock NameServer, by the fields that a node adds to its reply to a stock request. A native
      * request would not work, because stock 4.x never answers an unknown code.
      */
-    public CompletableFuture<Boolean> isNode() {
-        return send(
+    public boolean isNode() throws CallFailed {
+        IncomingResponse response = send(
                 RequestCode.GET_KV,
                 fields(new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, "TBW102")),
                 EncodedBody.EMPTY,
-                timeout,
-                response -> response.isSuccess() || response.code() == ResponseCode.QUERY_NOT_FOUND
-                        ? CompletableFuture.completedFuture(response.extFields().containsKey(ExtensionFields.NODE))
-                        : CompletableFuture.failedFuture(CallFailed.of(response)));
+                timeout);
+        if (response.code() != ResponseCode.QUERY_NOT_FOUND) {
+            requireSuccess(response);
+        }
+        return response.extFields().containsKey(ExtensionFields.NODE);
     }
 
-    public CompletableFuture<NodeStatus> status() {
+    public NodeStatus status() throws CallFailed {
         return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());
     }
 
     /** Returns the status, for which a leader also checks every failover group. That costs it more. */
-    public CompletableFuture<NodeStatus> statusWithGroups() {
+    public NodeStatus statusWithGroups() throws CallFailed {
         StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
     }
 
     /** Returns the lost brokers and routes. */
-    public CompletableFuture<Losses> losses() {
+    public Losses losses() throws CallFailed {
         StatusRequest request = StatusRequest.newBuilder().setOnlyLosses(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser())
-                .thenApply(NodeStatus::getLosses);
+                .getLosses();
     }
 
     /** Returns the digest of the state after the entry at this index, if the node still keeps it. */
-    public CompletableFuture<DigestReply> digestAt(long index) {
+    public DigestReply digestAt(long index) throws CallFailed {
         DigestRequest request = DigestRequest.newBuilder().setIndex(index).build();
         return ask(RequestCode.DIGEST_AT, body(request), timeout, DigestReply.parser());
     }
 
     /** Lists all brokers. Only the leader knows their leases. */
-    public CompletableFuture<RegisteredBrokers> brokers() {
+    public RegisteredBrokers brokers() throws CallFailed {
         return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, RegisteredBrokers.parser());
     }
 
     /** Asks why a topic has the route that it has. Only the leader knows of refused registrations. */
-    public CompletableFuture<TopicExplanation> explain(ExplainRequest request) {
+    public TopicExplanation explain(ExplainRequest request) throws CallFailed {
         return ask(RequestCode.EXPLAIN_TOPIC, body(request), timeout, TopicExplanation.parser());
     }
 
     /** Reads a page of the history of changes. */
-    public CompletableFuture<EventPage> events(EventQuery query) {
+    public EventPage events(EventQuery query) throws CallFailed {
         return ask(RequestCode.LIST_EVENTS, body(query), timeout, EventPage.parser());
     }
 
     /** Lists who is connected to this node. */
-    public CompletableFuture<ClientList> clients(ClientQuery query) {
+    public ClientList clients(ClientQuery query) throws CallFailed {
         return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
     }
 
     /** Begins or ends the drain of a broker name. The request may be repeated at any node. */
-    public CompletableFuture<DrainReply> drain(DrainRequest request) {
+    public DrainReply drain(DrainRequest request) throws CallFailed {
         return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
     }
 
     /** Moves an outer address, judging by the latest state. It may be repeated at any node. */
-    public CompletableFuture<ReplaceAddressReply> replaceAddress(ReplaceAddressRequest request) {
+    public ReplaceAddressReply replaceAddress(ReplaceAddressRequest request) throws CallFailed {
         return ask(RequestCode.REPLACE_OUTER_ADDRESS, body(request), timeout, ReplaceAddressReply.parser());
     }
 
     /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
-    public CompletableFuture<FailoverReply> failover(FailoverRequest request) {
+    public FailoverReply failover(FailoverRequest request) throws CallFailed {
         boolean administers =
                 request.getKind() == FailoverRequest.Kind.ADOPT || request.getKind() == FailoverRequest.Kind.IMPORT;
         return ask(
@@ -172,17 +176,17 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /** Sends a request of the controller protocol, for a connection to a stock controller. */
-    public CompletableFuture<IncomingResponse> askController(int code, EncodedBody body) {
-        return send(code, new TreeMap<>(), body, timeout, CompletableFuture::completedFuture);
+    public IncomingResponse askController(int code, EncodedBody body) throws CallFailed {
+        return send(code, Map.of(), body, timeout);
     }
 
     /** Appends a comparison entry to the log. Each node keeps its state at that index for a while. */
-    public CompletableFuture<CompareReply> logComparisonEntry() {
+    public CompareReply logComparisonEntry() throws CallFailed {
         return ask(RequestCode.COMPARE_STATE, EncodedBody.EMPTY, timeout, CompareReply.parser());
     }
 
     /** Recomputes the digest at a comparison entry, both from the stored rows and from the view. */
-    public CompletableFuture<RecountReply> recount(long index) {
+    public RecountReply recount(long index) throws CallFailed {
         RecountRequest request = RecountRequest.newBuilder().setIndex(index).build();
         return ask(
                 RequestCode.RECOUNT,
@@ -192,7 +196,7 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /** Lists the row digests of one bucket at a comparison entry. */
-    public CompletableFuture<BucketReply> bucket(long index, int bucket) {
+    public BucketReply bucket(long index, int bucket) throws CallFailed {
         BucketRequest request =
                 BucketRequest.newBuilder().setIndex(index).setBucket(bucket).build();
         return ask(
@@ -203,141 +207,121 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /** Returns the path of the node's admin token. It is empty unless the node runs on this host. */
-    public CompletableFuture<String> tokenFile() {
-        return raw(RequestCode.FIND_TOKEN).thenApply(path -> new String(path.toByteArray(), StandardCharsets.UTF_8));
+    public String tokenFile() throws CallFailed {
+        return new String(raw(RequestCode.FIND_TOKEN).toByteArray(), StandardCharsets.UTF_8);
     }
 
     /** Sends an administration command, with a timeout of its own. A refusal is a reply like any other. */
-    public CompletableFuture<AdminReply> administer(AdminRequest request, Duration within) {
+    public AdminReply administer(AdminRequest request, Duration within) throws CallFailed {
         return ask(RequestCode.ADMINISTER_CLUSTER, body(request), within, AdminReply.parser());
     }
 
     /** Returns a topic's route as the standard JSON that the node sent, or nothing if the topic is unknown. */
-    public CompletableFuture<Optional<EncodedBody>> route(String topic) {
-        return markedRoute(topic).thenApply(found -> found.map(MarkedRoute::body));
+    public Optional<EncodedBody> route(String topic) throws CallFailed {
+        return markedRoute(topic).map(MarkedRoute::body);
     }
 
     /** Holds a route's JSON and the topic's order mark, which is empty if the topic is not ordered. */
     public record MarkedRoute(EncodedBody body, String orderMark) {}
 
     /** Returns the same as {@link #route}, with the mark. */
-    public CompletableFuture<Optional<MarkedRoute>> markedRoute(String topic) {
-        SortedMap<String, String> fields = new TreeMap<>();
-        fields.put("topic", topic);
-        fields.put("acceptStandardJsonOnly", "true");
-        return send(RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, timeout, response -> {
-            String mark = response.extFields().getOrDefault(ExtensionFields.ORDER_MARK, "");
-            return bodyUnless(ResponseCode.TOPIC_NOT_EXIST)
-                    .apply(response)
-                    .thenApply(found -> found.map(body -> new MarkedRoute(body, mark)));
-        });
+    public Optional<MarkedRoute> markedRoute(String topic) throws CallFailed {
+        Map<String, String> fields = Map.of("topic", topic, "acceptStandardJsonOnly", "true");
+        return find(RequestCode.LOOKUP_ROUTE, fields, ResponseCode.TOPIC_NOT_EXIST)
+                .map(found ->
+                        new MarkedRoute(found.body(), found.extFields().getOrDefault(ExtensionFields.ORDER_MARK, "")));
     }
 
     /** Returns the route that the node's outer port would give. That port need not be on or reachable. */
-    public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
-        return markedRoute(topic)
-                .thenCombine(
-                        outerAddresses(),
-                        (found, addresses) ->
-                                addresses.isEmpty() ? found : found.map(route -> withOuterAddresses(route, addresses)));
+    public Optional<MarkedRoute> outerRoute(String topic) throws CallFailed {
+        Optional<MarkedRoute> found = markedRoute(topic);
+        OuterAddresses addresses = outerAddresses();
+        if (found.isEmpty() || addresses.isEmpty()) {
+            return found;
+        }
+        try {
+            return Optional.of(new MarkedRoute(
+                    RouteBody.encode(
+                            addresses.applyTo(RouteBody.decode(found.get().body())), BodyDialect.STANDARD),
+                    found.get().orderMark()));
+        } catch (BodyException unreadable) {
+            throw failure(unreadable);
+        }
     }
 
     /** Returns the outer addresses as the node applies them. A server without mappings is not asked for its status. */
-    public CompletableFuture<OuterAddresses> outerAddresses() {
-        return kvTable(OuterAddressMapping.NAMESPACE)
-                .thenCompose(items -> items.isEmpty()
-                        ? CompletableFuture.completedFuture(OuterAddresses.NONE)
-                        : status().thenApply(status -> outerAddresses(items.get(), status)));
-    }
-
-    private static OuterAddresses outerAddresses(EncodedBody items, NodeStatus status) {
+    public OuterAddresses outerAddresses() throws CallFailed {
+        Optional<EncodedBody> items = kvTable(OuterAddressMapping.NAMESPACE);
         try {
-            return new OuterAddresses(KvTableBody.decode(items), !status.getOuterWithoutVipChannel());
+            return items.isEmpty()
+                    ? OuterAddresses.NONE
+                    : new OuterAddresses(KvTableBody.decode(items.get()), !status().getOuterWithoutVipChannel());
         } catch (BodyException unreadable) {
             throw failure(unreadable);
         }
     }
 
-    private static MarkedRoute withOuterAddresses(MarkedRoute route, OuterAddresses addresses) {
-        try {
-            return new MarkedRoute(
-                    RouteBody.encode(addresses.applyTo(RouteBody.decode(route.body())), BodyDialect.STANDARD),
-                    route.orderMark());
-        } catch (BodyException unreadable) {
-            throw failure(unreadable);
-        }
-    }
-
-    private static CompletionException failure(BodyException unreadable) {
-        return new CompletionException(
-                new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
+    private static CallFailed failure(BodyException unreadable) {
+        return new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable);
     }
 
     /** Returns the names of all topics, as the JSON that the node sent. */
-    public CompletableFuture<EncodedBody> topics() {
+    public EncodedBody topics() throws CallFailed {
         return raw(RequestCode.ALL_TOPICS);
     }
 
     /** Asks for the topics of one broker name. A stock server, or a node of 0.7.0, lists all topics instead. */
-    public CompletableFuture<EncodedBody> topicsOfBroker(BrokerName broker) {
+    public EncodedBody topicsOfBroker(BrokerName broker) throws CallFailed {
         return raw(RequestCode.ALL_TOPICS, Map.of("brokerName", broker.value()));
     }
 
     /** Returns the names of one cluster's topics, as the JSON that the node sent. */
-    public CompletableFuture<EncodedBody> topicsOfCluster(String cluster) {
+    public EncodedBody topicsOfCluster(String cluster) throws CallFailed {
         return raw(RequestCode.CLUSTER_TOPICS, Map.of("cluster", cluster));
     }
 
     /** Returns all clusters and brokers as the node sent them. The keys of {@code brokerAddrs} may be bare numbers. */
-    public CompletableFuture<EncodedBody> clusterInfo() {
+    public EncodedBody clusterInfo() throws CallFailed {
         return raw(RequestCode.CLUSTER_INFO);
     }
 
-    /** Sets one key-value item. The future completes when the write is applied. */
-    public CompletableFuture<Void> putKv(KvKey item, KvValue value) {
+    /** Sets one key-value item. The node replies when the write is applied. */
+    public IncomingResponse putKv(KvKey item, KvValue value) throws CallFailed {
         SortedMap<String, String> fields = fields(item);
         fields.put("value", value.text());
-        return send(RequestCode.PUT_KV, fields, EncodedBody.EMPTY, timeout, NodeConnection::done);
+        return requireSuccess(send(RequestCode.PUT_KV, fields, EncodedBody.EMPTY, timeout));
     }
 
     /** Deletes one item, without a session. */
-    public CompletableFuture<Void> deleteKv(KvKey item) {
-        return send(RequestCode.DELETE_KV, fields(item), EncodedBody.EMPTY, timeout, NodeConnection::done);
+    public IncomingResponse deleteKv(KvKey item) throws CallFailed {
+        return requireSuccess(send(RequestCode.DELETE_KV, fields(item), EncodedBody.EMPTY, timeout));
     }
 
     /** Changes one setting for the whole cluster. */
-    public CompletableFuture<Void> changeSetting(String key, String value) {
+    public IncomingResponse changeSetting(String key, String value) throws CallFailed {
         EncodedBody properties = PropertiesBody.encode(new TreeMap<>(Map.of(key, value)));
-        return send(RequestCode.UPDATE_CONFIG, new TreeMap<>(), properties, timeout, NodeConnection::done);
+        return requireSuccess(send(RequestCode.UPDATE_CONFIG, Map.of(), properties, timeout));
     }
 
     /** Returns the value of one key-value item, or nothing if there is no such item. */
-    public CompletableFuture<Optional<String>> kv(KvKey item) {
-        return send(RequestCode.GET_KV, fields(item), EncodedBody.EMPTY, timeout, response -> {
-            if (response.code() == ResponseCode.QUERY_NOT_FOUND) {
-                return CompletableFuture.completedFuture(Optional.empty());
-            }
-            return response.isSuccess()
-                    ? CompletableFuture.completedFuture(
-                            Optional.ofNullable(response.extFields().get("value")))
-                    : CompletableFuture.failedFuture(CallFailed.of(response));
-        });
+    public Optional<String> kv(KvKey item) throws CallFailed {
+        return find(RequestCode.GET_KV, fields(item), ResponseCode.QUERY_NOT_FOUND)
+                .map(found -> found.extFields().get("value"));
     }
 
     /** Returns the items of one namespace as the JSON that the node sent, or nothing if the namespace is unknown. */
-    public CompletableFuture<Optional<EncodedBody>> kvTable(KvNamespace namespace) {
-        SortedMap<String, String> fields = new TreeMap<>();
-        fields.put("namespace", namespace.value());
-        return send(RequestCode.LIST_KV, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.QUERY_NOT_FOUND));
+    public Optional<EncodedBody> kvTable(KvNamespace namespace) throws CallFailed {
+        return find(RequestCode.LIST_KV, Map.of("namespace", namespace.value()), ResponseCode.QUERY_NOT_FOUND)
+                .map(IncomingResponse::body);
     }
 
     /** Returns the key-value namespaces, sorted. */
-    public CompletableFuture<KvNamespaces> kvNamespaces() {
+    public KvNamespaces kvNamespaces() throws CallFailed {
         return ask(RequestCode.KV_NAMESPACES, EncodedBody.EMPTY, timeout, KvNamespaces.parser());
     }
 
     /** Returns the node's effective configuration, in the properties format. */
-    public CompletableFuture<EncodedBody> configuration() {
+    public EncodedBody configuration() throws CallFailed {
         return raw(RequestCode.READ_CONFIG);
     }
 
@@ -353,67 +337,47 @@ public final class NodeConnection implements AutoCloseable {
         return fields;
     }
 
-    private static CompletableFuture<Void> done(IncomingResponse response) {
-        return response.isSuccess()
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(CallFailed.of(response));
+    private static IncomingResponse requireSuccess(IncomingResponse response) throws CallFailed {
+        if (!response.isSuccess()) {
+            throw CallFailed.of(response);
+        }
+        return response;
     }
 
     /** @param missing the response code for "not found", which gives an empty result */
-    private static Function<IncomingResponse, CompletableFuture<Optional<EncodedBody>>> bodyUnless(int missing) {
-        return response -> {
-            if (response.code() == missing) {
-                return CompletableFuture.completedFuture(Optional.empty());
-            }
-            return response.isSuccess()
-                    ? CompletableFuture.completedFuture(Optional.of(response.body()))
-                    : CompletableFuture.failedFuture(CallFailed.of(response));
-        };
+    private Optional<IncomingResponse> find(int code, Map<String, String> fields, int missing) throws CallFailed {
+        IncomingResponse response = send(code, fields, EncodedBody.EMPTY, timeout);
+        return response.code() == missing ? Optional.empty() : Optional.of(requireSuccess(response));
     }
 
-    private CompletableFuture<EncodedBody> raw(int code) {
+    private EncodedBody raw(int code) throws CallFailed {
         return raw(code, Map.of());
     }
 
-    private CompletableFuture<EncodedBody> raw(int code, Map<String, String> fields) {
-        return send(
-                code,
-                new TreeMap<>(fields),
-                EncodedBody.EMPTY,
-                timeout,
-                response -> response.isSuccess()
-                        ? CompletableFuture.completedFuture(response.body())
-                        : CompletableFuture.failedFuture(CallFailed.of(response)));
+    private EncodedBody raw(int code, Map<String, String> fields) throws CallFailed {
+        return requireSuccess(send(code, fields, EncodedBody.EMPTY, timeout)).body();
     }
 
-    private <T extends MessageLite> CompletableFuture<T> ask(
-            int code, EncodedBody body, Duration within, Parser<T> parser) {
-        return send(code, new TreeMap<>(), body, within, response -> {
-            if (!response.isSuccess()) {
-                return CompletableFuture.failedFuture(CallFailed.of(response));
-            }
-            try {
-                return CompletableFuture.completedFuture(
-                        parser.parseFrom(response.body().buffer()));
-            } catch (InvalidProtocolBufferException unreadable) {
-                return CompletableFuture.failedFuture(
-                        new CallFailed("its answer to " + RequestText.of(code) + " cannot be read", unreadable));
-            }
-        });
+    private <T extends MessageLite> T ask(int code, EncodedBody body, Duration within, Parser<T> parser)
+            throws CallFailed {
+        IncomingResponse response = requireSuccess(send(code, Map.of(), body, within));
+        try {
+            return parser.parseFrom(response.body().buffer());
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new CallFailed("its answer to " + RequestText.of(code) + " cannot be read", unreadable);
+        }
     }
 
-    private <T> CompletableFuture<T> send(
-            int code,
-            SortedMap<String, String> fields,
-            EncodedBody body,
-            Duration within,
-            Function<IncomingResponse, CompletableFuture<T>> reading) {
+    private IncomingResponse send(int code, Map<String, String> ownFields, EncodedBody body, Duration within)
+            throws CallFailed {
+        SortedMap<String, String> fields = new TreeMap<>(ownFields);
         fields.put(ExtensionFields.REQUEST, "1");
         token.signature(code, body).ifPresent(signature -> fields.put(AdminToken.FIELD, signature));
-        return connection
-                .send(OutgoingRequest.of(code, fields, body), within)
-                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))
-                .thenCompose(reading);
+        try {
+            return CallFailed.await(connection.send(OutgoingRequest.of(code, fields, body), within), within);
+        } catch (CallFailed failed) {
+            throw explained(failed);
+        }
     }
 
     /** Adds advice if the connection closed before any reply. A Raft port does that, and so does enforced TLS. */

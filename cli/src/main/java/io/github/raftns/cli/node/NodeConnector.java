@@ -6,18 +6,16 @@ import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;
-import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.concurrent.Future;
 
 /**
  * Connects to nodes, and owns the connections and their threads. It has no failover: the caller chooses which node to
@@ -50,24 +48,36 @@ public final class NodeConnector implements AutoCloseable {
         rpc.warmUp();
     }
 
-    /** Opens an uncached connection, or fails with {@link CallFailed} within the timeout. */
-    public CompletableFuture<NodeConnection> connect(HostPort address) {
-        return rpc.connect(address, timeout)
-                .thenApply(
-                        connection -> new NodeConnection(address, connection, timeout, encrypted, this::tokenSignature))
-                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, timeout)));
+    /** Opens an uncached connection, or fails within the timeout. */
+    public NodeConnection connect(HostPort address) throws CallFailed {
+        return whenConnected(address, rpc.connect(address, timeout));
     }
 
-    /** Sends a request over the cached connection to a node. Failing to connect is a {@link CallFailed} too. */
-    public <T> CompletableFuture<T> call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) {
-        return connections
-                .call(
-                        address,
-                        timeout,
-                        connection -> request.apply(
-                                new NodeConnection(address, connection, timeout, encrypted, this::tokenSignature)))
-                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(
-                        Futures.cause(fault) instanceof RpcException ? CallFailed.of(fault, timeout) : fault));
+    /** Makes a call over the cached connection to a node. After a failure, the next call connects again. */
+    public <T> T call(HostPort address, NodeConnection.Call<T> request) throws CallFailed {
+        ConnectionCache.Entry entry = connections.acquire(address, timeout);
+        try {
+            return request.sendTo(whenConnected(address, entry.connection().toCompletableFuture()));
+        } catch (CallFailed failed) {
+            entry.evict();
+            throw failed;
+        } finally {
+            entry.release();
+        }
+    }
+
+    /** Does the same as {@link #call}, but returns a failure as part of the answer. */
+    public <T> Answer<T> ask(HostPort address, NodeConnection.Call<T> request) {
+        try {
+            return new Answer<>(address, call(address, request), null);
+        } catch (CallFailed failed) {
+            return new Answer<>(address, null, failed);
+        }
+    }
+
+    private NodeConnection whenConnected(HostPort address, Future<RpcConnection> attempt) throws CallFailed {
+        return new NodeConnection(
+                address, CallFailed.await(attempt, timeout), timeout, encrypted, this::tokenSignature);
     }
 
     /** Signs all further requests with the admin token too. */

@@ -86,7 +86,7 @@ public final class NodeHttp {
         try {
             return web.send(request, timeout).join();
         } catch (CompletionException fault) {
-            CallFailed failed = CallFailed.of(fault, timeout);
+            CallFailed failed = CallFailed.of(fault.getCause(), timeout);
             throw TlsFailures.reason(fault)
                     .map(reason -> new CallFailed(
                             failed.kind(),

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,29 +69,26 @@ final class Broker {
         this.channel = new BrokerChannel(connector, name, address);
     }
 
-    /** Returns what waits for its settings, so that many brokers can be asked at once. */
-    Supplier<BrokerSettings> askForSettings() {
-        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.GET_BROKER_CONFIG, Map.of());
-        return () -> BrokerSettings.parse(text(reply.get()));
+    BrokerSettings settings() {
+        return BrokerSettings.parse(text(channel.ask(BrokerRequest.GET_BROKER_CONFIG, "", Map.of())));
     }
 
     /**
-     * Returns what waits to learn whether an application's group has an offset or a subscription in the topic, or the
-     * topic has messages. Those in the topic of the broker's name do not count, because {@code mqadmin} tests with it.
+     * Returns whether an application's group has an offset or a subscription in the topic, or the topic has messages.
+     * Those in the topic of the broker's name do not count, because {@code mqadmin} tests with it.
      */
-    Supplier<Boolean> askWhetherUsed(TopicName topic) {
-        Supplier<IncomingResponse> reply =
-                channel.begin(BrokerRequest.QUERY_TOPIC_CONSUME_BY_WHO, Map.of("topic", topic));
-        Supplier<Boolean> hasMessages =
-                topic.value().equals(name.value()) ? () -> false : store().askWhetherStored(topic.value());
-        return () -> hasMessages.get()
-                || (channel.json(reply.get()).fields().get("groupList") instanceof List<?> groups
-                        && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup));
+    boolean isUsed(TopicName topic) {
+        if (!topic.value().equals(name.value()) && store().hasMessages(topic.value())) {
+            return true;
+        }
+        IncomingResponse reply = channel.ask(BrokerRequest.QUERY_TOPIC_CONSUME_BY_WHO, "", Map.of("topic", topic));
+        return channel.json(reply).fields().get("groupList") instanceof List<?> groups
+                && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup);
     }
 
     /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */
     BrokerSettings requireMaster() {
-        BrokerSettings settings = askForSettings().get();
+        BrokerSettings settings = settings();
         if (!settings.get("brokerName").equals(Optional.of(name.value()))
                 || settings.get("brokerRole").equals(Optional.of("SLAVE"))) {
             throw new TopicsFailure("the broker at " + address + " is not the master of " + name

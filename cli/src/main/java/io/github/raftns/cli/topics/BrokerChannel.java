@@ -3,6 +3,7 @@ package io.github.raftns.cli.topics;
 import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -17,15 +18,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
     /** Paging restarts whenever the broker's table changes, as it does for each new consumer group. */
     private static final int RESTARTS_MAX = 1;
+
+    private static final int IN_FLIGHT_MAX = 64;
 
     private final String broker;
     private final BrokerConnector.Connection connection;
@@ -49,34 +50,27 @@ final class BrokerChannel {
     }
 
     private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
-        return await(request, subject, send(request, fields, body));
-    }
-
-    /** Sends a request without waiting. The returned supplier blocks until the reply arrives. */
-    Supplier<IncomingResponse> begin(BrokerRequest request, Map<String, ?> fields) {
-        CompletableFuture<IncomingResponse> reply = send(request, fields, EncodedBody.EMPTY);
-        return () -> await(request, "", reply);
-    }
-
-    private IncomingResponse await(BrokerRequest request, String subject, CompletableFuture<IncomingResponse> reply) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        fields.forEach((name, value) -> texts.put(name, value.toString()));
         try {
-            return Replies.await(reply);
+            return connection.send(OutgoingRequest.of(request.code, texts, body), request.expectedCodes);
         } catch (CallFailed failed) {
-            throw failure(request, subject, failed);
+            throw new TopicsFailure(
+                    (broker + " cannot " + request.purpose + " " + subject).strip() + ": " + failed.getMessage(),
+                    failed);
         }
     }
 
-    /** Sends cheap requests, several at a time. */
+    /** Sends cheap requests, several at a time, and stops at the first failure. */
     <T> void askAll(
             BrokerRequest request,
             Collection<T> items,
             Function<T, Map<String, ?>> fields,
             BiConsumer<T, IncomingResponse> sink) {
-        try {
-            Replies.forEach(items, item -> send(request, fields.apply(item), EncodedBody.EMPTY), sink);
-        } catch (CallFailed failed) {
-            throw failure(request, "", failed);
-        }
+        InFlight.ask(items, IN_FLIGHT_MAX, item -> ask(request, "", fields.apply(item)), (item, reply) -> {
+            sink.accept(item, reply);
+            return true;
+        });
     }
 
     /**
@@ -121,17 +115,6 @@ final class BrokerChannel {
         } catch (IOException unreadable) {
             throw new TopicsFailure(broker + " sends JSON that cannot be read: " + unreadable.getMessage(), unreadable);
         }
-    }
-
-    private CompletableFuture<IncomingResponse> send(BrokerRequest request, Map<String, ?> fields, EncodedBody body) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        fields.forEach((name, value) -> texts.put(name, value.toString()));
-        return connection.send(OutgoingRequest.of(request.code, texts, body), request.expectedCodes);
-    }
-
-    private TopicsFailure failure(BrokerRequest request, String subject, CallFailed failed) {
-        return new TopicsFailure(
-                (broker + " cannot " + request.purpose + " " + subject).strip() + ": " + failed.getMessage(), failed);
     }
 
     @Override

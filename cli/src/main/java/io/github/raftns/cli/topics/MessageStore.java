@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Asks one broker which messages it stores. It reads none of them. */
@@ -78,10 +77,10 @@ final class MessageStore {
                 });
     }
 
-    /** Asks whether a write queue of the topic has an unexpired message. The supplier blocks until the reply. */
-    Supplier<Boolean> askWhetherStored(String topic) {
-        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.QUERY_CONSUME_TIME_SPAN, spanQuery(topic));
-        return () -> spans(reply.get()).stream().anyMatch(span -> span.number("maxTimeStamp") > 0);
+    /** Returns whether a write queue of the topic has an unexpired message. */
+    boolean hasMessages(String topic) {
+        return spans(channel.ask(BrokerRequest.QUERY_CONSUME_TIME_SPAN, "", spanQuery(topic))).stream()
+                .anyMatch(span -> span.number("maxTimeStamp") > 0);
     }
 
     private static Map<String, Object> spanQuery(String topic) {

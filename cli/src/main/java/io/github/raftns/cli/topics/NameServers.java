@@ -1,6 +1,8 @@
 package io.github.raftns.cli.topics;
 
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.rpc.codec.BodyException;
@@ -35,13 +37,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads from raftns nodes or stock NameServers. It stays with the first one that answers. */
 public final class NameServers {
+    private static final int IN_FLIGHT_MAX = 64;
+
     private final NodeConnector connector;
 
     private final List<HostPort> addresses;
@@ -133,17 +136,15 @@ public final class NameServers {
      * @throws TopicsFailure if no leader answers, because followers know of no conflict
      */
     Optional<String> nameConflict(BrokerName broker) {
-        List<CompletableFuture<NodeStatus>> replies = addresses.stream()
-                .map(server -> connector
-                        .call(server, NodeConnection::statusWithGroups)
-                        .exceptionally(down -> NodeStatus.getDefaultInstance()))
-                .toList();
-        NodeStatus leader = replies.stream()
-                .map(CompletableFuture::join)
-                .filter(status -> status.getRole().equals("LEADER"))
-                .max(Comparator.comparingLong(NodeStatus::getTerm)) // a deposed leader may not know it yet
-                .orElseThrow(() -> new TopicsFailure("no leader answers, and only a leader knows whether two brokers"
-                        + " claim the name " + broker + "; run this again when ns status shows one"));
+        NodeStatus leader =
+                InFlight.all(addresses, server -> connector.ask(server, NodeConnection::statusWithGroups)).stream()
+                        .filter(Answer::given)
+                        .map(Answer::value)
+                        .filter(status -> status.getRole().equals("LEADER"))
+                        .max(Comparator.comparingLong(NodeStatus::getTerm)) // a deposed leader may not know it yet
+                        .orElseThrow(
+                                () -> new TopicsFailure("no leader answers, and only a leader knows whether two brokers"
+                                        + " claim the name " + broker + "; run this again when ns status shows one"));
         return leader.getNameConflictsList().stream()
                 .filter(conflict -> conflict.getBroker().equals(broker.value()))
                 .map(Finding::getDetail)
@@ -228,11 +229,23 @@ public final class NameServers {
     private <T> SortedMap<TopicName, T> routes(
             HostPort server, Collection<TopicName> topics, Function<TopicRoute, T> kept) throws CallFailed {
         SortedMap<TopicName, T> routes = new TreeMap<>();
-        Replies.forEach(
+        List<CallFailed> failures = new ArrayList<>();
+        InFlight.ask(
                 topics,
-                topic -> connector.call(server, node -> node.route(topic.value())),
-                (topic, found) -> found.ifPresent(
-                        body -> routes.put(topic, kept.apply(decode(server, body, RouteBody::decode)))));
+                IN_FLIGHT_MAX,
+                topic -> connector.ask(server, node -> node.route(topic.value())),
+                (topic, answer) -> {
+                    if (!answer.given()) {
+                        failures.add(answer.failure());
+                        return false;
+                    }
+                    answer.value()
+                            .ifPresent(body -> routes.put(topic, kept.apply(decode(server, body, RouteBody::decode))));
+                    return true;
+                });
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
         return routes;
     }
 
@@ -249,8 +262,8 @@ public final class NameServers {
         throw new TopicsFailure(describeFailures.apply(failures));
     }
 
-    private <T> T ask(HostPort server, Function<NodeConnection, CompletableFuture<T>> request) throws CallFailed {
-        return Replies.await(connector.call(server, request));
+    private <T> T ask(HostPort server, NodeConnection.Call<T> request) throws CallFailed {
+        return connector.call(server, request);
     }
 
     private static <T> T decode(HostPort server, EncodedBody body, Decoder<T> decoder) {

@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -21,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Records which broker names have which application topics, according to the routes. */
@@ -122,39 +123,43 @@ public final class Placement {
      * @param warning gets one text if any of them does not answer
      */
     public Placement withTopicsInUse(BrokerConnector connector, Predicate<BrokerName> asked, Consumer<String> warning) {
-        List<String> failures = new ArrayList<>();
+        SortedMap<BrokerName, String> failures = new ConcurrentSkipListMap<>();
         List<TopicName> usable =
                 routes.keySet().stream().filter(systemTopics::isUsable).toList();
-        List<Map.Entry<TopicName, Supplier<Boolean>>> replies = new ArrayList<>();
+        List<Question> questions = new ArrayList<>();
         for (RouteGroup group : brokers.values()) {
             List<TopicName> own = usable.stream()
                     .filter(topic -> routes.get(topic).contains(group.name()))
                     .toList();
             if (asked.test(group.name()) && group.hasMaster() && !own.isEmpty()) {
-                attempt(failures, () -> {
+                try {
                     Broker master = Broker.masterOf(connector, group);
-                    own.forEach(topic -> replies.add(Map.entry(topic, master.askWhetherUsed(topic))));
-                });
+                    own.forEach(topic -> questions.add(new Question(master, topic)));
+                } catch (TopicsFailure failed) {
+                    failures.put(group.name(), failed.getMessage());
+                }
             }
         }
-        Set<TopicName> used = new HashSet<>();
-        replies.forEach(reply -> attempt(failures, () -> {
-            if (reply.getValue().get()) {
-                used.add(reply.getKey());
-            }
-        }));
+        Set<TopicName> used = InFlight.all(questions, each -> each.topicIfUsed(failures)).stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
         if (!failures.isEmpty()) {
-            warning.accept(
-                    "topics named like a broker or a cluster are taken to be unused, because " + failures.get(0));
+            warning.accept("topics named like a broker or a cluster are taken to be unused, because "
+                    + failures.firstEntry().getValue());
         }
         return new Placement(brokers, routes, used);
     }
 
-    private static void attempt(List<String> failures, Runnable request) {
-        try {
-            request.run();
-        } catch (TopicsFailure failed) {
-            failures.add(failed.getMessage());
+    /** Asks one master whether an application uses a topic. */
+    private record Question(Broker master, TopicName topic) {
+        /** @param failures gets the first failure of each master, from any thread */
+        Optional<TopicName> topicIfUsed(Map<BrokerName, String> failures) {
+            try {
+                return Optional.of(topic).filter(master::isUsed);
+            } catch (TopicsFailure failed) {
+                failures.putIfAbsent(master.name, failed.getMessage());
+                return Optional.empty();
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,32 +30,33 @@ public record SettingsComparison(List<UnequalSetting> differences, SortedMap<Bro
         SortedMap<ClusterName, List<RouteGroup>> clusters =
                 masters.stream().collect(Collectors.groupingBy(RouteGroup::cluster, TreeMap::new, Collectors.toList()));
         clusters.values().removeIf(cluster -> cluster.size() == 1);
+        List<RouteGroup> asked =
+                clusters.values().stream().flatMap(List::stream).toList();
         SortedMap<BrokerName, String> unasked = new TreeMap<>();
-        Map<BrokerName, Supplier<BrokerSettings>> replies = new HashMap<>();
-        for (RouteGroup master :
-                clusters.values().stream().flatMap(List::stream).toList()) {
-            try {
-                replies.put(master.name(), Broker.masterOf(connector, master).askForSettings());
-            } catch (TopicsFailure failed) {
-                unasked.put(master.name(), failed.getMessage());
+        SortedMap<ClusterName, SortedMap<BrokerName, BrokerSettings>> settings = new TreeMap<>();
+        for (Reply reply : InFlight.all(asked, master -> ask(connector, master))) {
+            if (reply.settings() == null) {
+                unasked.put(reply.master().name(), reply.problem());
+            } else {
+                settings.computeIfAbsent(reply.master().cluster(), _ -> new TreeMap<>())
+                        .put(reply.master().name(), reply.settings());
             }
         }
         List<UnequalSetting> differences = new ArrayList<>();
-        clusters.forEach((cluster, members) -> {
-            SortedMap<BrokerName, BrokerSettings> settings = new TreeMap<>();
-            for (RouteGroup master : members) {
-                try {
-                    if (replies.containsKey(master.name())) {
-                        settings.put(master.name(), replies.get(master.name()).get());
-                    }
-                } catch (TopicsFailure failed) {
-                    unasked.put(master.name(), failed.getMessage());
-                }
-            }
-            differences.addAll(differences(cluster, settings));
-        });
+        settings.forEach((cluster, members) -> differences.addAll(differences(cluster, members)));
         differences.removeIf(difference -> ignored.contains(difference.setting()));
         return new SettingsComparison(differences, unasked);
+    }
+
+    /** Holds either the settings of a master, or why they could not be read. The other one is null. */
+    private record Reply(RouteGroup master, BrokerSettings settings, String problem) {}
+
+    private static Reply ask(BrokerConnector connector, RouteGroup master) {
+        try {
+            return new Reply(master, Broker.masterOf(connector, master).settings(), null);
+        } catch (TopicsFailure failed) {
+            return new Reply(master, null, failed.getMessage());
+        }
     }
 
     static List<UnequalSetting> differences(ClusterName cluster, SortedMap<BrokerName, BrokerSettings> masters) {

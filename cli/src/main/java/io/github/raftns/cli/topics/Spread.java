@@ -1,19 +1,17 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ListText;
-import io.github.raftns.rpc.time.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the copy of one master's topics to others, and carries those plans out if asked. Planning writes nothing. */
@@ -81,17 +79,8 @@ public final class Spread {
      * @param wait how long consumers get to find the new queues
      */
     public Map<BrokerName, SpreadResult> apply(Duration wait) {
-        ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("raftns-spread"));
-        try {
-            Map<BrokerName, CompletableFuture<SpreadResult>> runs = new TreeMap<>();
-            targets.forEach(target ->
-                    runs.put(target.group().name(), CompletableFuture.supplyAsync(() -> run(target, wait), threads)));
-            Map<BrokerName, SpreadResult> results = new TreeMap<>();
-            runs.forEach((name, run) -> results.put(name, run.join()));
-            return results;
-        } finally {
-            threads.shutdown();
-        }
+        return InFlight.all(targets, target -> Map.entry(target.group().name(), run(target, wait))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private SpreadResult run(Target target, Duration wait) {

@@ -126,9 +126,7 @@ final class SpreadFactsReader {
                                     request,
                                     source.settings(),
                                     "the slave of " + to.name + " at " + address,
-                                    new Broker(connector, to.name, address)
-                                            .askForSettings()
-                                            .get()));
+                                    new Broker(connector, to.name, address).settings()));
                 }
             } catch (TopicsFailure failed) {
                 delivery.unaskedSlaves().add(failed.getMessage());

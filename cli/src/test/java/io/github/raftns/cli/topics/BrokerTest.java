@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class BrokerTest {
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
 
-    /** The broker refuses every offset, so it gets only those that were sent before the first reply was read. */
+    /** The broker waits for two offsets and refuses them, so it gets only those that were sent before any reply. */
     @Test
     void onlyOneOffsetOfEachSubscriptionIsSentUntilTheBrokerHasStoredIt() throws IOException {
         Map<Broker.Queue, Long> offsets = new HashMap<>();
@@ -46,12 +46,13 @@ class BrokerTest {
             });
             try (RawPeer peer = new RawPeer(port.accept(), WAIT_LIMIT)) {
                 peer.send(peer.read().reply(ResponseCode.SUCCESS));
-                RawFrame request = peer.read();
-                while (request.headerText().contains("commitOffset")) {
-                    received.add(request.headerText().contains("orders") ? "orders" : "refunds");
-                    peer.send(request.reply(ResponseCode.SYSTEM_ERROR));
-                    request = peer.read();
+                List<RawFrame> first = List.of(peer.read(), peer.read());
+                for (RawFrame offset : first) {
+                    received.add(offset.headerText().contains("orders") ? "orders" : "refunds");
+                    peer.send(offset.reply(ResponseCode.SYSTEM_ERROR));
                 }
+                RawFrame request = peer.read();
+                assertThat(request.headerText()).doesNotContain("commitOffset");
                 peer.send(request.reply(ResponseCode.SUCCESS));
                 done.join();
             }

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.namesrv.node.NameServerNode;
@@ -60,7 +61,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -533,17 +533,20 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** One question over a connection of its own. */
-    <T> T askAsAdmin(int node, Function<NodeConnection, CompletableFuture<T>> question) {
+    <T> T askAsAdmin(int node, NodeConnection.Call<T> question) {
         try (NodeConnector admin = new NodeConnector(WAIT_LIMIT.dividedBy(3), Optional.empty(), Optional.empty())) {
             admin.signWith(token(node));
-            return admin.call(member(node).remoting(), question).join();
+            return admin.call(member(node).remoting(), question);
+        } catch (CallFailed failed) {
+            throw new CompletionException(failed);
         }
     }
 
-    <T> T ask(int node, Function<NodeConnection, CompletableFuture<T>> question) {
-        try (NodeConnection connection =
-                nativeClient.connect(member(node).remoting()).join()) {
-            return question.apply(connection).join();
+    <T> T ask(int node, NodeConnection.Call<T> question) {
+        try (NodeConnection connection = nativeClient.connect(member(node).remoting())) {
+            return question.sendTo(connection);
+        } catch (CallFailed failed) {
+            throw new CompletionException(failed);
         }
     }
 

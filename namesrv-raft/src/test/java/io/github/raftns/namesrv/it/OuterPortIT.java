@@ -119,8 +119,9 @@ class OuterPortIT {
         ClientTls tls = new ClientTls(files.issue("root.example", Duration.ofDays(1)));
         try (NodeConnector admin = new NodeConnector(Cluster.WAIT_LIMIT, Optional.of(tls), Optional.empty())) {
             KvKey item = new KvKey(new KvNamespace("tls"), "k");
-            admin.call(outer, node -> node.putKv(item, new KvValue("v"))).join();
-            assertThat(admin.call(outer, node -> node.kv(item)).join()).contains("v");
+            admin.call(outer, node -> node.putKv(item, new KvValue("v")));
+            Optional<String> stored = admin.call(outer, node -> node.kv(item));
+            assertThat(stored).contains("v");
         }
     }
 

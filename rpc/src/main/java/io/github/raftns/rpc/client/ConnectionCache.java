@@ -67,7 +67,8 @@ public final class ConnectionCache {
         return entries.size();
     }
 
-    private Entry acquire(HostPort address, Duration connectTimeout) {
+    /** Returns the entry of an address, and keeps an eviction from closing it until {@link Entry#release}. */
+    public Entry acquire(HostPort address, Duration connectTimeout) {
         Entry created;
         synchronized (this) {
             Optional<Entry> known = find(address);
@@ -111,7 +112,7 @@ public final class ConnectionCache {
 
         /**
          * Removes this entry, but never a newer one of its address. Its attempt or connection ends as soon as no
-         * {@link ConnectionCache#call} uses it.
+         * caller uses it.
          *
          * @return whether it was still in the cache
          */
@@ -139,7 +140,8 @@ public final class ConnectionCache {
             });
         }
 
-        private void release() {
+        /** Ends one use that {@link ConnectionCache#acquire} has begun. */
+        public void release() {
             synchronized (ConnectionCache.this) {
                 callers--;
             }

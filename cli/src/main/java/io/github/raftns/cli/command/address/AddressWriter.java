@@ -1,18 +1,15 @@
 package io.github.raftns.cli.command.address;
 
 import io.github.raftns.cli.command.CliFailure;
-import io.github.raftns.cli.command.InFlight;
 import io.github.raftns.cli.command.NodeFailure;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.topics.Progress;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.Stamp;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.WriteNumber;
-import io.github.raftns.rpc.time.Futures;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Writes the changes of an {@link AddressPlan}, each as one log entry. Main thread only. */
 final class AddressWriter {
@@ -23,7 +20,7 @@ final class AddressWriter {
     private final Progress progress;
     private final List<AddressPlan.Change> changes;
     private int done;
-    private Optional<Throwable> failure = Optional.empty();
+    private Optional<NameServerException> failure = Optional.empty();
 
     AddressWriter(NameServer cluster, Progress progress, List<AddressPlan.Change> changes) {
         this.cluster = cluster;
@@ -37,32 +34,30 @@ final class AddressWriter {
     }
 
     private void writeAll(List<AddressPlan.Change> part) throws CliFailure {
-        InFlight.ask(
-                part,
-                WRITES_AT_ONCE,
-                change -> send(change)
-                        .handle((stamp, fault) -> Optional.ofNullable(fault).map(Futures::cause)),
-                (change, fault) -> count(fault));
-        if (failure.isEmpty()) {
-            return;
+        InFlight.ask(part, WRITES_AT_ONCE, this::send, (_, fault) -> count(fault));
+        if (failure.isPresent()) {
+            throw new CliFailure((done == 0
+                            ? ""
+                            : done + " of " + changes.size() + " changes are made, and a second run makes the rest: ")
+                    + NodeFailure.describe(failure.get()));
         }
-        if (!(failure.get() instanceof NameServerException failed)) {
-            throw new IllegalStateException("a write has failed unexpectedly", failure.get());
-        }
-        throw new CliFailure((done == 0
-                        ? ""
-                        : done + " of " + changes.size() + " changes are made, and a second run makes the rest: ")
-                + NodeFailure.describe(failed));
     }
 
-    private CompletableFuture<Stamp> send(AddressPlan.Change change) {
-        return change.outer()
-                .map(outer -> cluster.async().putKv(NAMESPACE, change.key(), outer))
-                .orElseGet(() -> cluster.async().deleteKv(NAMESPACE, change.key()));
+    /** Returns why the change has failed, if it has. It runs on a virtual thread. */
+    private Optional<NameServerException> send(AddressPlan.Change change) {
+        try {
+            change.outer()
+                    .ifPresentOrElse(
+                            outer -> cluster.putKv(NAMESPACE, change.key(), outer),
+                            () -> cluster.deleteKv(NAMESPACE, change.key()));
+            return Optional.empty();
+        } catch (NameServerException failed) {
+            return Optional.of(failed);
+        }
     }
 
     /** Returns whether to go on. */
-    private boolean count(Optional<Throwable> fault) {
+    private boolean count(Optional<NameServerException> fault) {
         failure = failure.or(() -> fault);
         if (fault.isEmpty()) {
             progress.countIfMany("writing mappings", ++done, changes.size());

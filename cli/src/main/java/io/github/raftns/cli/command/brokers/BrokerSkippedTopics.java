@@ -1,8 +1,8 @@
 package io.github.raftns.cli.command.brokers;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.SkippedTopicRow;

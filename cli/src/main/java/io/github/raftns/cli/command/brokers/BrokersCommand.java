@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.brokers;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.BrokerArgument;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
@@ -12,6 +11,7 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.model.BrokerName;

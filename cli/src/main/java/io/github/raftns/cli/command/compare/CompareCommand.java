@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.compare;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
@@ -8,6 +7,7 @@ import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;

@@ -1,9 +1,10 @@
 package io.github.raftns.cli.command.compare;
 
-import io.github.raftns.cli.command.Answer;
-import io.github.raftns.cli.command.InFlight;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -24,7 +25,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds the differences between one stock NameServer and one node of the cluster. A change reaches the two at different
@@ -153,19 +153,21 @@ final class Comparison {
         return walk;
     }
 
-    private CompletableFuture<Pair> ask(Unit unit) {
-        return ask(unit, stock).thenCombine(ask(unit, here), Pair::new);
+    /** Asks both servers at once, on virtual threads. */
+    private Pair ask(Unit unit) {
+        List<Answer<Optional<EncodedBody>>> both =
+                InFlight.all(List.of(stock, here), server -> Answer.of(server, node -> ask(unit, node)));
+        return new Pair(both.getFirst(), both.getLast());
     }
 
-    private static CompletableFuture<Answer<Optional<EncodedBody>>> ask(Unit unit, NodeConnection node) {
-        CompletableFuture<Optional<EncodedBody>> answer = switch (unit.part()) {
-            case BROKER -> node.clusterInfo().thenApply(Optional::of);
-            case TOPIC -> node.topics().thenApply(Optional::of);
+    private static Optional<EncodedBody> ask(Unit unit, NodeConnection node) throws CallFailed {
+        return switch (unit.part()) {
+            case BROKER -> Optional.of(node.clusterInfo());
+            case TOPIC -> Optional.of(node.topics());
             case ROUTE -> node.route(unit.name());
             case KV -> node.kvTable(new KvNamespace(unit.name()));
-            case SETTING -> node.configuration().thenApply(Optional::of);
+            case SETTING -> Optional.of(node.configuration());
         };
-        return Nodes.settled(node.address(), answer);
     }
 
     private List<Difference> compare(Unit unit, Pair pair, SortedSet<String> topics, Walk walk) {
@@ -272,8 +274,7 @@ final class Comparison {
         if (!permissions) {
             return differences;
         }
-        Answer<RegisteredBrokers> table =
-                Nodes.settled(here.address(), here.brokers()).join();
+        Answer<RegisteredBrokers> table = Answer.of(here, NodeConnection::brokers);
         if (!table.given()) {
             return differences;
         }

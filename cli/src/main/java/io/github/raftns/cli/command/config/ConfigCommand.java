@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.config;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Converters;
@@ -10,6 +9,7 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.PropertiesBody;

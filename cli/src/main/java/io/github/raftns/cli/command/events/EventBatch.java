@@ -1,12 +1,14 @@
 package io.github.raftns.cli.command.events;
 
+import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.inspect.EventPages;
+import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.NodeStatus;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Holds a page of events with the status of the node that sent it. Both come over one connection, so the status names
@@ -14,22 +16,22 @@ import java.util.function.Supplier;
  */
 record EventBatch(NodeStatus node, EventPage page) {
     /** Reads the oldest events that match and come after the given sequence. */
-    static CompletableFuture<EventBatch> after(NodeConnection node, EventQuery filter, long sequence) {
-        return withStatus(
-                node,
-                () -> node.events(filter.toBuilder().setAfterSequence(sequence).build()));
+    static EventBatch after(NodeConnection node, EventQuery filter, long sequence) throws CallFailed {
+        return new EventBatch(
+                node.status(),
+                node.events(filter.toBuilder().setAfterSequence(sequence).build()));
     }
 
     /** Reads the newest events that match. The limit is positive, and may exceed the size of a page. */
-    static CompletableFuture<EventBatch> newest(NodeConnection node, EventQuery filter, int limit) {
-        return withStatus(
-                node,
-                () -> limit <= EventPages.SIZE_MAX
+    static EventBatch newest(NodeConnection node, EventQuery filter, int limit) throws CallFailed {
+        return new EventBatch(
+                node.status(),
+                limit <= EventPages.SIZE_MAX
                         ? node.events(filter.toBuilder()
                                 .setNewest(true)
                                 .setLimit(limit)
                                 .build())
-                        : all(node, filter).thenApply(page -> last(page, limit)));
+                        : last(all(node, filter), limit));
     }
 
     /** Returns the page with only its last events. */
@@ -49,26 +51,14 @@ record EventBatch(NodeStatus node, EventPage page) {
         return page.getEvents(page.getEventsCount() - 1).getSequence();
     }
 
-    private static CompletableFuture<EventBatch> withStatus(
-            NodeConnection node, Supplier<CompletableFuture<EventPage>> read) {
-        return node.status().thenCompose(status -> read.get().thenApply(page -> new EventBatch(status, page)));
-    }
-
-    private static CompletableFuture<EventPage> all(NodeConnection node, EventQuery query) {
-        return node.events(query).thenCompose(page -> {
-            if (!page.getMore()) {
-                return CompletableFuture.completedFuture(page);
-            }
-            return all(
-                            node,
-                            query.toBuilder()
-                                    .setAfterSequence(lastSequence(page))
-                                    .build())
-                    .thenApply(rest -> rest.toBuilder()
-                            .clearEvents()
-                            .addAllEvents(page.getEventsList())
-                            .addAllEvents(rest.getEventsList())
-                            .build());
-        });
+    private static EventPage all(NodeConnection node, EventQuery query) throws CallFailed {
+        EventPage page = node.events(query);
+        List<Event> events = new ArrayList<>(page.getEventsList());
+        while (page.getMore()) {
+            page = node.events(
+                    query.toBuilder().setAfterSequence(lastSequence(page)).build());
+            events.addAll(page.getEventsList());
+        }
+        return page.toBuilder().clearEvents().addAllEvents(events).build();
     }
 }

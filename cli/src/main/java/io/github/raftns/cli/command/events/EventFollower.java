@@ -1,11 +1,11 @@
 package io.github.raftns.cli.command.events;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.NodeStatus;

@@ -1,13 +1,13 @@
 package io.github.raftns.cli.command.events;
 
 import io.github.raftns.cli.command.Ages;
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;

@@ -18,8 +18,6 @@ import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Sends the requests of one {@code ns failover} command, and collects the groups and problems to print. */
 final class FailoverCaller {
@@ -47,7 +45,7 @@ final class FailoverCaller {
         return nodes;
     }
 
-    <T> T read(Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
+    <T> T read(NodeConnection.Call<T> request) throws CliFailure {
         return FirstAnswer.of(ns, nodes, leaderFirst, request).value();
     }
 

@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.failover;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.ReplicasInfoBody;

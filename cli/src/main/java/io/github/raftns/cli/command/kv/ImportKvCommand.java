@@ -1,12 +1,12 @@
 package io.github.raftns.cli.command.kv;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -65,7 +65,7 @@ public final class ImportKvCommand implements Callable<Integer> {
             NodeConnection node = connection(nodes, address);
             plan = KvImport.plan(nodes, address, read, overwrite);
             if (!dryRun) {
-                plan.write(address, node);
+                plan.write(node);
             }
         }
         if (ns.json()) {

@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.kv;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
-import io.github.raftns.cli.command.InFlight;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.compare.Facts;
+import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -133,7 +133,7 @@ final class KvImport {
     }
 
     /** Writes the new and the replaced items. It sends no further writes after a failure. */
-    void write(HostPort address, NodeConnection node) {
+    void write(NodeConnection connection) {
         List<Item> writes = new ArrayList<>(items.values());
         writes.removeIf(item -> !item.outcome().isWrite());
         writes.forEach(item -> items.put(item.key(), item.with(Outcome.NOT_TRIED, "")));
@@ -142,7 +142,7 @@ final class KvImport {
         InFlight.ask(
                 writes,
                 Math.min(WRITES_AT_ONCE_MAX, CHARACTERS_AT_ONCE / longest),
-                item -> Nodes.settled(address, node.putKv(item.key(), item.value())),
+                item -> Answer.of(connection, node -> node.putKv(item.key(), item.value())),
                 (item, answer) -> {
                     items.put(item.key(), answer.given() ? item : item.with(Outcome.FAILED, answer.problem()));
                     return answer.given();

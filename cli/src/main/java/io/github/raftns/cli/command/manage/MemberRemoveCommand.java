@@ -1,8 +1,8 @@
 package io.github.raftns.cli.command.manage;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.AdminReply;

@@ -2,7 +2,6 @@ package io.github.raftns.cli.command.routes;
 
 import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.Ages;
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -12,6 +11,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.wire.ClientList;

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.routes;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -13,6 +12,8 @@ import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
+import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnection.MarkedRoute;
 import io.github.raftns.rpc.codec.BodyException;
@@ -38,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,7 +83,7 @@ public final class RouteCommand implements Callable<Integer> {
         return all ? askAll() : askOne();
     }
 
-    private CompletableFuture<Optional<MarkedRoute>> lookUp(NodeConnection node) {
+    private Optional<MarkedRoute> lookUp(NodeConnection node) throws CallFailed {
         return outer ? node.outerRoute(topic) : node.markedRoute(topic);
     }
 

@@ -1,7 +1,6 @@
 package io.github.raftns.cli.command.status;
 
 import io.github.raftns.cli.command.AdminTokens;
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
@@ -9,6 +8,7 @@ import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.wire.ClientGroup;

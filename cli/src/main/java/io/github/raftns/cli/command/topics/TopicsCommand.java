@@ -1,6 +1,5 @@
 package io.github.raftns.cli.command.topics;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
 import io.github.raftns.cli.command.ClusterStatus;
@@ -9,6 +8,7 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.DeliverySetting;
 import io.github.raftns.cli.topics.NameServers;
@@ -146,7 +146,9 @@ public final class TopicsCommand implements Callable<Integer> {
                     ns,
                     nodes,
                     ns.addresses(),
-                    node -> only.name().map(node::topicsOfCluster).orElseGet(node::topics));
+                    node -> only.name().isPresent()
+                            ? node.topicsOfCluster(only.name().get())
+                            : node.topics());
         }
         if (ns.json()) {
             Json.print(ns.out(), answer.value());

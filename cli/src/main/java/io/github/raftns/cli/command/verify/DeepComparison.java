@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.verify;
 
-import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.CompareReply;

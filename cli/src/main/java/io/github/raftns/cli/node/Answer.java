@@ -1,6 +1,5 @@
-package io.github.raftns.cli.command;
+package io.github.raftns.cli.node;
 
-import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.rpc.model.HostPort;
 
 /**
@@ -10,6 +9,15 @@ import io.github.raftns.rpc.model.HostPort;
  * @param failure null when there is a value
  */
 public record Answer<T>(HostPort address, T value, CallFailed failure) {
+    /** Makes a call on an open connection, and returns its result or its failure. */
+    public static <T> Answer<T> of(NodeConnection node, NodeConnection.Call<T> request) {
+        try {
+            return new Answer<>(node.address(), request.sendTo(node), null);
+        } catch (CallFailed failed) {
+            return new Answer<>(node.address(), null, failed);
+        }
+    }
+
     public boolean given() {
         return failure == null;
     }
