@@ -46,15 +46,12 @@ final class CompletionCommand implements Callable<Integer> {
     public Integer call() {
         String script = AutoComplete.bash(spec.root().name(), spec.root().commandLine());
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                json.writeStringProperty("shell", shell.toString());
-                json.writeStringProperty("script", script);
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), new Report(shell.toString(), script));
         } else {
             ns.out().println(script);
         }
         return 0;
     }
+
+    private record Report(String shell, String script) {}
 }

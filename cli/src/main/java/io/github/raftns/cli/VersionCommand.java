@@ -2,6 +2,7 @@ package io.github.raftns.cli;
 
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,11 +27,7 @@ final class VersionCommand implements Callable<Integer> {
     public Integer call() {
         String line = spec.root().version()[0];
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                json.writeStringProperty("version", line.substring(line.indexOf(' ') + 1));
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), Map.of("version", line.substring(line.indexOf(' ') + 1)));
         } else {
             ns.print(line);
         }

@@ -2,7 +2,7 @@ package io.github.raftns.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.testkit.RawFrame;
 import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Answers the requests of {@code ns drain} as a RocketMQ master does, from what the test put in. JSON texts may use
@@ -89,17 +90,17 @@ final class FakeBroker implements AutoCloseable {
                 RawFrame request = peer.read();
                 peer.send(answer(
                         request,
-                        JsonObject.parse(request.headerText().getBytes(UTF_8)).object("extFields")));
+                        JsonRecords.MAPPER.readTree(request.headerText()).path("extFields")));
             }
         } catch (IOException expected) {
             // The command or the test has ended.
         }
     }
 
-    private RawFrame answer(RawFrame request, JsonObject fields) {
-        String topic = fields.text("topic");
-        String queue = topic + "/" + fields.text("queueId");
-        String subscribed = connected.get(fields.text("consumerGroup"));
+    private RawFrame answer(RawFrame request, JsonNode fields) {
+        String topic = fields.path("topic").asString("");
+        String queue = topic + "/" + fields.path("queueId").asString("");
+        String subscribed = connected.get(fields.path("consumerGroup").asString(""));
         return switch (request.code()) {
             case 21 -> body(request, "{topicConfigTable:" + object(topics, "%s") + "}");
             case 26 ->

@@ -1,32 +1,30 @@
 package io.github.raftns.cli.command;
 
 import com.google.protobuf.Message;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
-/** Prints JSON documents, and escapes the control characters that a terminal would interpret. */
+/**
+ * Prints JSON documents, and escapes the control characters that a terminal would interpret. The names and the order of
+ * the components of a printed record are those of the fields that {@code docs/reference/cli.md} documents.
+ */
 public final class Json {
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     private Json() {}
 
-    public interface Writing {
-        void to(JsonGenerator json);
-    }
-
-    /** Prints the document while it is being written, so it need not fit the heap. */
-    public static void print(PrintWriter out, Writing writing) {
-        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), new PrintableWriter(out))) {
-            writing.to(json);
-        }
+    /**
+     * Prints a record, a collection or a map while it is being written, so a {@code Stream} in it need not fit the
+     * heap. Only this method loads the mapper.
+     */
+    public static void print(PrintWriter out, Object document) {
+        JsonRecords.MAPPER.writeValue(new PrintableWriter(out), document);
         out.println();
     }
 
@@ -64,25 +62,14 @@ public final class Json {
         out.println(printable(text(document)));
     }
 
-    /** Writes a text field, or null for an empty text. */
-    public static void textOrNull(JsonGenerator json, String name, String text) {
-        json.writeStringProperty(name, text.isEmpty() ? null : text);
+    /** Returns null for an empty text. */
+    public static String orNull(String text) {
+        return text.isEmpty() ? null : text;
     }
 
-    public static void texts(JsonGenerator json, String name, List<String> texts) {
-        json.writeArrayPropertyStart(name);
-        for (String text : texts) {
-            json.writeString(text);
-        }
-        json.writeEndArray();
-    }
-
-    public static void messages(JsonGenerator json, String name, List<? extends Message> messages) {
-        json.writeArrayPropertyStart(name);
-        for (Message message : messages) {
-            MessageJson.write(json, message);
-        }
-        json.writeEndArray();
+    /** Returns each value as a text, for names and addresses, which would otherwise be printed as objects. */
+    public static List<String> texts(Collection<?> values) {
+        return values.stream().map(Object::toString).toList();
     }
 
     public static String text(EncodedBody document) {

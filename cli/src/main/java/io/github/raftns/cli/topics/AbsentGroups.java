@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
  */
 final class AbsentGroups {
     private final Duration age;
-    private Optional<Map<Subscription, JsonObject>> firstOffsets = Optional.empty();
+    private Optional<Map<Subscription, Map<Integer, Long>>> firstOffsets = Optional.empty();
 
     AbsentGroups(Duration age) {
         this.age = age;
@@ -29,8 +28,8 @@ final class AbsentGroups {
      * @param longestWait gives the age of a subscription's oldest unread message
      */
     Set<Remainder> among(List<Remainder> all, BacklogFacts facts, Function<Subscription, Duration> longestWait) {
-        Map<Subscription, JsonObject> offsets = facts.consumers().offsets();
-        Map<Subscription, JsonObject> first = firstOffsets.orElse(offsets);
+        Map<Subscription, Map<Integer, Long>> offsets = facts.consumers().offsets();
+        Map<Subscription, Map<Integer, Long>> first = firstOffsets.orElse(offsets);
         firstOffsets = Optional.of(first);
         Set<Subscription> reading = offsets.keySet().stream()
                 .filter(each -> !offsets.get(each).equals(first.get(each)))

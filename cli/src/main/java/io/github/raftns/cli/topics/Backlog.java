@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.cli.topics.Remainder.Kind;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
@@ -139,10 +138,10 @@ final class Backlog {
             return "some are in queues that the topic no longer offers; raise its readQueueNums and writeQueueNums on"
                     + " this broker with mqadmin updateTopic";
         }
-        JsonObject group = facts.consumers().groups().getOrDefault(each.group(), JsonObject.EMPTY);
+        GroupSettings group = facts.consumers().groups().getOrDefault(each.group(), GroupSettings.NONE);
         int ofBroker = Integer.parseInt(facts.settings().get("brokerPermission").orElse("6"));
         if (!Permission.of(ofBroker & topic.permission().bits()).isReadable()
-                || Boolean.FALSE.equals(group.fields().get("consumeEnable"))
+                || group.forbidsReading()
                 || facts.consumers().forbidden().contains(each)) {
             return "the broker forbids reading these; allow it in the topic's perm, the group's settings and"
                     + " brokerPermission";

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
@@ -27,7 +26,7 @@ record BacklogFacts(
         ConsumerState consumers,
         Map<String, Broker.Members> connected,
         Map<String, List<QueueRange>> queues,
-        JsonObject statistics,
+        Map<String, String> statistics,
         Map<String, Long> timed) {
     private static final String DEAD_LETTER_PREFIX = "%DLQ%";
 
@@ -77,15 +76,13 @@ record BacklogFacts(
         // A topic may have been shrunk, or have fewer queues than the broker gives retries to.
         consumers
                 .offsets()
-                .forEach((each, byQueue) -> byQueue.fields()
-                        .keySet()
-                        .forEach(id -> queueCounts.computeIfPresent(
-                                each.topic(), (topic, count) -> Math.max(count, Integer.parseInt(id) + 1))));
+                .forEach((each, byQueue) -> byQueue.keySet()
+                        .forEach(id ->
+                                queueCounts.computeIfPresent(each.topic(), (topic, count) -> Math.max(count, id + 1))));
         consumers
                 .groups()
                 .forEach((group, own) -> queueCounts.computeIfPresent(
-                        Subscription.RETRY_PREFIX + group,
-                        (topic, count) -> Math.max(count, (int) own.number("retryQueueNums"))));
+                        Subscription.RETRY_PREFIX + group, (topic, count) -> Math.max(count, own.retryQueues())));
         int levels = settings.get("messageDelayLevel").orElse("").split("\\s+", -1).length;
         queueCounts.put(DELAYED_TOPIC, Math.max(DEFAULT_DELAY_LEVELS, levels));
         queueCounts.put(TRANSACTION_CHECK.topic(), 1);
@@ -129,9 +126,8 @@ record BacklogFacts(
         return number("commitLogMaxOffset")
                 + consumers.offsets().entrySet().stream()
                         .filter(each -> each.getKey().topic().startsWith(POP_TOPIC_PREFIX))
-                        .map(Map.Entry::getValue)
-                        .flatMapToLong(
-                                byQueue -> byQueue.fields().keySet().stream().mapToLong(byQueue::number))
+                        .flatMap(each -> each.getValue().values().stream())
+                        .mapToLong(Long::longValue)
                         .sum();
     }
 
@@ -142,7 +138,7 @@ record BacklogFacts(
 
     /** Returns the number at the start of a value, and 0 if the release lacks the key. */
     private long number(String key) {
-        String first = statistics.text(key).split(",", -1)[0];
+        String first = statistics.getOrDefault(key, "").split(",", -1)[0];
         return first.isEmpty() ? 0 : Long.parseLong(first);
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and writes the topics, groups and offsets of one master or slave, of RocketMQ 4.7 to 5.5. */
 final class Broker {
@@ -59,6 +61,52 @@ final class Broker {
         }
     }
 
+    private record TopicPage(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, TopicSettings.Config> topicConfigTable,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Ignored> topicQueueMappingDetailMap,
+            JsonNode dataVersion)
+            implements BrokerChannel.Page {
+        @Override
+        public int size() {
+            return topicConfigTable.size();
+        }
+    }
+
+    /** @param forbiddenTable a number above 0 for each group and topic that it may not read; null before RocketMQ 5 */
+    private record GroupPage(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, GroupSettings> subscriptionGroupTable,
+            Map<String, Map<String, Integer>> forbiddenTable,
+            JsonNode dataVersion)
+            implements BrokerChannel.Page {
+        @Override
+        public int size() {
+            return subscriptionGroupTable.size();
+        }
+    }
+
+    /** @param offsetTable by {@code topic@group}, and then by queue id */
+    private record Offsets(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Map<Integer, Long>> offsetTable) {}
+
+    /** @param messageRequestModeMap by topic, and then by group */
+    private record RequestModes(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Map<String, JsonNode>> messageRequestModeMap) {}
+
+    private record Readers(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groupList) {}
+
+    private record Connections(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connectionSet,
+            String consumeType,
+            String messageModel,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) SortedMap<String, Ignored> subscriptionTable) {}
+
+    private record Connection(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String clientId) {}
+
+    /** Stands for an object of which only the key in its table matters. */
+    private record Ignored() {}
+
     static Broker masterOf(BrokerConnector connector, RouteGroup group) {
         return new Broker(connector, group.name(), group.addresses().get(BrokerId.MASTER));
     }
@@ -82,8 +130,7 @@ final class Broker {
             return true;
         }
         IncomingResponse reply = channel.ask(BrokerRequest.QUERY_TOPIC_CONSUME_BY_WHO, "", Map.of("topic", topic));
-        return channel.json(reply).fields().get("groupList") instanceof List<?> groups
-                && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup);
+        return !channel.json(reply, Readers.class).groupList().stream().allMatch(ConsumerState::isSystemGroup);
     }
 
     /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */
@@ -108,9 +155,9 @@ final class Broker {
 
     SortedMap<TopicName, TopicSettings> topics() {
         SortedMap<TopicName, TopicSettings> topics = new TreeMap<>();
-        for (JsonObject page : channel.askForPages(BrokerRequest.GET_ALL_TOPIC_CONFIG, "Topic", "topicConfigTable")) {
-            Set<String> mapped = page.table("topicQueueMappingDetailMap").keySet();
-            page.table("topicConfigTable").forEach((topic, config) -> {
+        for (TopicPage page : channel.askForPages(BrokerRequest.GET_ALL_TOPIC_CONFIG, "Topic", TopicPage.class)) {
+            Set<String> mapped = page.topicQueueMappingDetailMap().keySet();
+            page.topicConfigTable().forEach((topic, config) -> {
                 if (!topic.isBlank() && topic.length() <= Names.LENGTH_MAX) { // no client can use any other
                     topics.put(new TopicName(topic), TopicSettings.of(config, mapped.contains(topic)));
                 }
@@ -150,23 +197,25 @@ final class Broker {
     }
 
     ConsumerState consumers() {
-        SortedMap<String, JsonObject> groups = new TreeMap<>();
+        SortedMap<String, GroupSettings> groups = new TreeMap<>();
         Set<Subscription> forbidden = new HashSet<>();
         boolean isVersion5 = false;
-        for (JsonObject page : channel.askForPages(
-                BrokerRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "Group", "subscriptionGroupTable")) {
-            isVersion5 = page.fields().containsKey("forbiddenTable");
-            groups.putAll(page.table("subscriptionGroupTable"));
-            page.table("forbiddenTable")
-                    .forEach((group, topics) -> topics.fields().keySet().stream()
-                            .filter(topic -> topics.number(topic) > 0)
-                            .forEach(topic -> forbidden.add(new Subscription(topic, group))));
+        for (GroupPage page :
+                channel.askForPages(BrokerRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "Group", GroupPage.class)) {
+            isVersion5 = page.forbiddenTable() != null;
+            groups.putAll(page.subscriptionGroupTable());
+            if (isVersion5) {
+                page.forbiddenTable()
+                        .forEach((group, topics) -> topics.keySet().stream()
+                                .filter(topic -> topics.get(topic) > 0)
+                                .forEach(topic -> forbidden.add(new Subscription(topic, group))));
+            }
         }
         groups.keySet().removeIf(ConsumerState::isSystemGroup);
-        Map<Subscription, JsonObject> offsets = new HashMap<>();
+        Map<Subscription, Map<Integer, Long>> offsets = new HashMap<>();
         Set<Subscription> broadcasts = new HashSet<>();
-        channel.json(channel.ask(BrokerRequest.GET_ALL_CONSUMER_OFFSET, "", Map.of()))
-                .table("offsetTable")
+        channel.askForJson(BrokerRequest.GET_ALL_CONSUMER_OFFSET, Offsets.class)
+                .offsetTable()
                 .forEach((key, queues) -> {
                     String[] parts = key.split("@", -1);
                     if (parts.length == 2) {
@@ -180,27 +229,23 @@ final class Broker {
                 groups, forbidden, offsets, broadcasts, isVersion5 ? Optional.of(requestModes()) : Optional.empty());
     }
 
-    private Map<Subscription, JsonObject> requestModes() {
-        IncomingResponse reply = channel.ask(BrokerRequest.GET_ALL_MESSAGE_REQUEST_MODE, "", Map.of());
-
-        Map<Subscription, JsonObject> modes = new HashMap<>();
-        JsonObject byTopic = channel.json(reply).object("messageRequestModeMap");
-        for (String topic : byTopic.fields().keySet()) {
-            byTopic.table(topic).forEach((group, mode) -> modes.put(new Subscription(topic, group), mode));
-        }
+    private Map<Subscription, JsonNode> requestModes() {
+        Map<Subscription, JsonNode> modes = new HashMap<>();
+        channel.askForJson(BrokerRequest.GET_ALL_MESSAGE_REQUEST_MODE, RequestModes.class)
+                .messageRequestModeMap()
+                .forEach((topic, byGroup) ->
+                        byGroup.forEach((group, mode) -> modes.put(new Subscription(topic, group), mode)));
         return modes;
     }
 
-    void writeGroup(String group, JsonObject settings) {
-        channel.ask(
-                BrokerRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
-                group,
-                settings.with(
-                        "attributes", asAdditions(settings.object("attributes").fields())));
+    void writeGroup(String group, GroupSettings settings) {
+        Map<String, Object> fields = new TreeMap<>(settings.fields());
+        fields.put("attributes", asAdditions(settings.attributes()));
+        channel.askWithJson(BrokerRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, group, fields);
     }
 
-    void storeRequestMode(Subscription subscription, JsonObject mode) {
-        channel.ask(BrokerRequest.SET_MESSAGE_REQUEST_MODE, subscription.topic(), mode);
+    void storeRequestMode(Subscription subscription, JsonNode mode) {
+        channel.askWithJson(BrokerRequest.SET_MESSAGE_REQUEST_MODE, subscription.topic(), mode);
     }
 
     void forbid(Subscription subscription) {
@@ -256,17 +301,20 @@ final class Broker {
                 groups,
                 group -> Map.of("consumerGroup", group),
                 (group, reply) -> {
-                    JsonObject members = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
-                    members.list("connectionSet").stream()
+                    if (!reply.isSuccess()) {
+                        return;
+                    }
+                    Connections members = channel.json(reply, Connections.class);
+                    members.connectionSet().stream()
                             .findFirst()
                             .ifPresent(member -> connected.put(
                                     group,
                                     new Members(
                                             group,
-                                            member.text("clientId"),
-                                            !members.text("consumeType").equals("CONSUME_ACTIVELY"),
-                                            members.text("messageModel").equals("BROADCASTING"),
-                                            members.table("subscriptionTable").keySet())));
+                                            member.clientId(),
+                                            !"CONSUME_ACTIVELY".equals(members.consumeType()),
+                                            "BROADCASTING".equals(members.messageModel()),
+                                            members.subscriptionTable().keySet())));
                 });
         return connected;
     }
@@ -288,7 +336,7 @@ final class Broker {
     }
 
     /** A broker lists attributes by their names, and takes them only with a plus sign. */
-    private static Map<String, Object> asAdditions(Map<String, Object> attributes) {
+    private static Map<String, Object> asAdditions(Map<?, ?> attributes) {
         Map<String, Object> additions = new TreeMap<>();
         attributes.forEach((key, value) -> additions.put("+" + key, value));
         return additions;

@@ -1,9 +1,10 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;
+import io.github.raftns.cli.node.JsonReplies;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -16,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
@@ -30,6 +33,14 @@ final class BrokerChannel {
 
     private final String broker;
     private final BrokerConnector.Connection connection;
+
+    /** Describes a reply that holds a part of a table. */
+    interface Page {
+        int size();
+
+        /** Returns the version of the whole table, to be sent back unchanged, or null if the broker gives none. */
+        JsonNode dataVersion();
+    }
 
     BrokerChannel(BrokerConnector connector, BrokerName name, BrokerAddress address) {
         broker = name + " at " + address;
@@ -45,8 +56,8 @@ final class BrokerChannel {
         return ask(request, subject, fields, EncodedBody.EMPTY);
     }
 
-    IncomingResponse ask(BrokerRequest request, String subject, JsonObject body) {
-        return ask(request, subject, Map.of(), EncodedBody.utf8(body.toString()));
+    IncomingResponse askWithJson(BrokerRequest request, String subject, Object body) {
+        return ask(request, subject, Map.of(), EncodedBody.utf8(JsonRecords.MAPPER.writeValueAsString(body)));
     }
 
     private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
@@ -79,8 +90,8 @@ final class BrokerChannel {
      *
      * @param item "Topic" or "Group", as in the names of the paging fields
      */
-    List<JsonObject> askForPages(BrokerRequest request, String item, String table) {
-        List<JsonObject> pages = new ArrayList<>();
+    <P extends Page> List<P> askForPages(BrokerRequest request, String item, Class<P> type) {
+        List<P> pages = new ArrayList<>();
         String version = "";
         int count = 0;
         for (int restarts = 0; restarts <= RESTARTS_MAX; ) {
@@ -90,9 +101,9 @@ final class BrokerChannel {
                 fields.put("dataVersion", version);
             }
             IncomingResponse reply = ask(request, "", fields);
-            JsonObject page = json(reply);
-            int size = page.object(table).fields().size();
-            String versionOfPage = page.object("dataVersion").toString();
+            P page = json(reply, type);
+            int size = page.size();
+            String versionOfPage = Objects.toString(page.dataVersion(), "{}");
             if (count > 0 && (size == 0 || !versionOfPage.equals(version))) {
                 pages.clear();
                 count = 0;
@@ -106,12 +117,17 @@ final class BrokerChannel {
                 return pages;
             }
         }
-        return List.of(json(ask(request, "", Map.of())));
+        return List.of(askForJson(request, type));
     }
 
-    JsonObject json(IncomingResponse reply) {
+    /** Sends a request that has no fields, and reads its reply. */
+    <T> T askForJson(BrokerRequest request, Class<T> type) {
+        return json(ask(request, "", Map.of()), type);
+    }
+
+    <T> T json(IncomingResponse reply, Class<T> type) {
         try {
-            return JsonObject.parse(reply.body().toByteArray());
+            return JsonReplies.read(reply.body(), type);
         } catch (IOException unreadable) {
             throw new TopicsFailure(broker + " sends JSON that cannot be read: " + unreadable.getMessage(), unreadable);
         }

@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Writes the groups and offsets that consumers need on the target. It compares the two masters' current state. */
 final class ConsumerSetup {
@@ -64,7 +64,7 @@ final class ConsumerSetup {
                     .filter(each -> (isWanted(each) || written.contains(each.group()))
                             && !present.forbidden().contains(each))
                     .forEach(each -> add(writes, each.group(), () -> target.forbid(each)));
-            Map<Subscription, JsonObject> modes = wanted.requestModes().orElse(Map.of());
+            Map<Subscription, JsonNode> modes = wanted.requestModes().orElse(Map.of());
             modes.keySet().stream()
                     .filter(each -> isWanted(each) && !known.containsKey(each))
                     .forEach(each -> add(writes, each.group(), () -> target.storeRequestMode(each, modes.get(each))));
@@ -91,8 +91,8 @@ final class ConsumerSetup {
 
     /** Also enlarges the group's retry topic. A broker uses all {@code retryQueueNums}, but never adds the queues. */
     private void writeGroup(String group) {
-        JsonObject settings = wanted.groups().get(group);
-        int queues = (int) settings.number("retryQueueNums");
+        GroupSettings settings = wanted.groups().get(group);
+        int queues = settings.retryQueues();
         if (queues > 1 && target.has(Subscription.RETRY_PREFIX + group)) {
             TopicName name = new TopicName(Subscription.RETRY_PREFIX + group);
             Optional.ofNullable(target.topics().get(name))

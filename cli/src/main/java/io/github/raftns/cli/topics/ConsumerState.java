@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Holds what one broker stores about consumers.
@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * @param requestModes whether to pop or pull, where that was set; empty before RocketMQ 5
  */
 record ConsumerState(
-        SortedMap<String, JsonObject> groups,
+        SortedMap<String, GroupSettings> groups,
         Set<Subscription> forbidden,
-        Map<Subscription, JsonObject> offsets,
+        Map<Subscription, Map<Integer, Long>> offsets,
         Set<Subscription> broadcasts,
-        Optional<Map<Subscription, JsonObject>> requestModes) {
+        Optional<Map<Subscription, JsonNode>> requestModes) {
     private static final Pattern SYSTEM_GROUP = Pattern.compile(
             "CID_RMQ_SYS_.*|CID_ONSAPI_(PERMISSION|OWNER|PULL)|CID_ONS-HTTP-PROXY|TOOLS_CONSUMER|FILTERSRV_CONSUMER|SELF_TEST_C_GROUP");
 
@@ -60,9 +60,8 @@ record ConsumerState(
     }
 
     OptionalLong offset(Subscription subscription, int queue) {
-        JsonObject queues = offsets.getOrDefault(subscription, JsonObject.EMPTY);
-        String id = Integer.toString(queue);
-        return queues.fields().containsKey(id) ? OptionalLong.of(queues.number(id)) : OptionalLong.empty();
+        Long offset = offsets.getOrDefault(subscription, Map.of()).get(queue);
+        return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
     boolean lacksOffset(Subscription subscription, int queue) {
@@ -81,12 +80,11 @@ record ConsumerState(
                 .collect(Collectors.toSet());
         return groups.keySet().stream()
                 .filter(group -> {
-                    JsonObject present = target.groups.get(group);
+                    GroupSettings present = target.groups.get(group);
                     return present == null
                             || (!inUse.contains(group)
-                                    && GroupSettings.areDefaults(present)
-                                    && !GroupSettings.differingKeys(groups.get(group), present)
-                                            .isEmpty());
+                                    && present.areDefaults()
+                                    && !groups.get(group).differingKeys(present).isEmpty());
                 })
                 .toList();
     }

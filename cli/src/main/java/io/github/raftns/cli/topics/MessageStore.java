@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.message.IncomingResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,21 @@ final class MessageStore {
     private final BrokerChannel channel;
 
     private record Queue(String topic, int id) {}
+
+    private record Spans(@JsonSetter(nulls = Nulls.AS_EMPTY) List<Span> consumeTimeSpanSet) {}
+
+    /** Holds the times of a queue's oldest and newest message, and how long a group's next one has waited. */
+    private record Span(MessageQueue messageQueue, long minTimeStamp, long maxTimeStamp, long delayTime) {}
+
+    private record MessageQueue(int queueId) {}
+
+    private record Statistics(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> table) {}
+
+    private record TimerMetrics(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, TimerMetric> timingCount) {}
+
+    private record TimerMetric(long count) {}
 
     MessageStore(BrokerChannel channel) {
         this.channel = channel;
@@ -65,9 +81,9 @@ final class MessageStore {
                 MessageStore::spanQuery,
                 (topic, reply) -> {
                     List<QueueRange> queues = ranges.get(topic);
-                    for (JsonObject span : spans(reply)) {
-                        int id = (int) span.object("messageQueue").number("queueId");
-                        if (span.number("maxTimeStamp") == -1 && id < queues.size()) {
+                    for (Span span : spans(reply)) {
+                        int id = span.messageQueue().queueId();
+                        if (span.maxTimeStamp() == -1 && id < queues.size()) {
                             queues.set(
                                     id,
                                     new QueueRange(
@@ -80,15 +96,15 @@ final class MessageStore {
     /** Returns whether a write queue of the topic has an unexpired message. */
     boolean hasMessages(String topic) {
         return spans(channel.ask(BrokerRequest.QUERY_CONSUME_TIME_SPAN, "", spanQuery(topic))).stream()
-                .anyMatch(span -> span.number("maxTimeStamp") > 0);
+                .anyMatch(span -> span.maxTimeStamp() > 0);
     }
 
     private static Map<String, Object> spanQuery(String topic) {
         return Map.of("topic", topic, "group", "TOOLS_CONSUMER");
     }
 
-    private List<JsonObject> spans(IncomingResponse reply) {
-        return reply.isSuccess() ? channel.json(reply).list("consumeTimeSpanSet") : List.of();
+    private List<Span> spans(IncomingResponse reply) {
+        return reply.isSuccess() ? channel.json(reply, Spans.class).consumeTimeSpanSet() : List.of();
     }
 
     private Map<Queue, Long> offsets(BrokerRequest request, Collection<Queue> queues) {
@@ -102,18 +118,18 @@ final class MessageStore {
         return offsets;
     }
 
-    /** Returns what {@code mqadmin brokerStatus} prints. All values are texts. */
-    JsonObject statistics() {
-        return channel.json(channel.ask(BrokerRequest.GET_BROKER_RUNTIME_INFO, "", Map.of()))
-                .object("table");
+    /** Returns what {@code mqadmin brokerStatus} prints. */
+    Map<String, String> statistics() {
+        return channel.askForJson(BrokerRequest.GET_BROKER_RUNTIME_INFO, Statistics.class)
+                .table();
     }
 
     /** Returns how many messages wait in the timer of RocketMQ 5 for each topic. */
     Map<String, Long> timedMessages() {
         Map<String, Long> counts = new HashMap<>();
-        channel.json(channel.ask(BrokerRequest.GET_TIMER_METRICS, "", Map.of()))
-                .table("timingCount")
-                .forEach((topic, metric) -> counts.put(topic, metric.number("count")));
+        channel.askForJson(BrokerRequest.GET_TIMER_METRICS, TimerMetrics.class)
+                .timingCount()
+                .forEach((topic, metric) -> counts.put(topic, metric.count()));
         return counts;
     }
 
@@ -128,9 +144,9 @@ final class MessageStore {
     }
 
     /** If the offset names no stored message, the broker reports the time since 1970, and its oldest one is next. */
-    private static long waitMillis(JsonObject queue) {
-        long delay = queue.number("delayTime");
-        long oldestMillis = queue.number("minTimeStamp");
+    private static long waitMillis(Span queue) {
+        long delay = queue.delayTime();
+        long oldestMillis = queue.minTimeStamp();
         if (oldestMillis <= 0) {
             return 0;
         }

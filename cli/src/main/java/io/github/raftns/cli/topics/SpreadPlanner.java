@@ -42,7 +42,7 @@ final class SpreadPlanner {
                 facts.orderliness().orderly().stream(),
                 consumers
                         .subscriptions()
-                        .filter(each -> consumers.groups().get(each.group()).flag("consumeMessageOrderly"))));
+                        .filter(each -> consumers.groups().get(each.group()).isOrderly())));
         this.forbiddenReaders = groupsByTopic(consumers.forbidden().stream());
     }
 

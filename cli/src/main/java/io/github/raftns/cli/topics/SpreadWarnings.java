@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
@@ -59,9 +58,9 @@ final class SpreadWarnings {
     }
 
     private String difference(String group) {
-        JsonObject wanted = source.consumers().groups().get(group);
-        JsonObject present = target.consumers().groups().getOrDefault(group, JsonObject.EMPTY);
-        return GroupSettings.differingKeys(wanted, present).stream()
+        GroupSettings wanted = source.consumers().groups().get(group);
+        GroupSettings present = target.consumers().groups().getOrDefault(group, GroupSettings.NONE);
+        return wanted.differingKeys(present).stream()
                 .map(key -> key + " is " + present.fields().get(key) + " there and "
                         + wanted.fields().get(key) + " on " + source.name())
                 .collect(Collectors.joining(", "));

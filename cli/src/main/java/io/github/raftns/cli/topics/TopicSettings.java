@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.cli.json.JsonObject;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.Permission;
 import java.util.SortedMap;
@@ -23,15 +24,25 @@ record TopicSettings(
         boolean isStatic) {
     static final Permission READ_ONLY = Permission.of(4);
 
-    static TopicSettings of(JsonObject config, boolean isStatic) {
+    /** Holds a topic under the names of a broker's JSON. */
+    record Config(
+            int readQueueNums,
+            int writeQueueNums,
+            int perm,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String topicFilterType,
+            int topicSysFlag,
+            boolean order,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) SortedMap<String, Object> attributes) {}
+
+    static TopicSettings of(Config config, boolean isStatic) {
         return new TopicSettings(
-                (int) config.number("readQueueNums"),
-                (int) config.number("writeQueueNums"),
-                Permission.of((int) config.number("perm")),
-                config.text("topicFilterType"),
-                (int) config.number("topicSysFlag"),
-                config.flag("order"),
-                config.object("attributes").fields(),
+                config.readQueueNums(),
+                config.writeQueueNums(),
+                Permission.of(config.perm()),
+                config.topicFilterType(),
+                config.topicSysFlag(),
+                config.order(),
+                config.attributes(),
                 isStatic);
     }
 

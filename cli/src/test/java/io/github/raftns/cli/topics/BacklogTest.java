@@ -3,7 +3,6 @@ package io.github.raftns.cli.topics;
 import static io.github.raftns.cli.topics.SpreadPlannerTest.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,12 +21,12 @@ class BacklogTest {
 
     private final SortedMap<TopicName, TopicSettings> topics = new TreeMap<>();
     private final Map<String, List<QueueRange>> queues = new HashMap<>();
-    private final SortedMap<String, JsonObject> groups = new TreeMap<>();
-    private final Map<Subscription, JsonObject> offsets = new HashMap<>(Map.of(BILLING, json("{0:10,1:3}")));
+    private final SortedMap<String, GroupSettings> groups = new TreeMap<>();
+    private final Map<Subscription, Map<Integer, Long>> offsets = new HashMap<>(Map.of(BILLING, Map.of(0, 10L, 1, 3L)));
     private final Map<String, Broker.Members> connected = new HashMap<>();
     private final Map<String, Long> timed = new HashMap<>();
     private Map<Subscription, Boolean> elsewhere = Map.of(BILLING, false);
-    private String statistics = "{}";
+    private Map<String, String> statistics = Map.of();
     private String settings = "";
 
     @BeforeEach
@@ -41,7 +40,7 @@ class BacklogTest {
     void expiredMessagesDoNotCountAndThoseOfAQueueWithoutAnOffsetDo() {
         assertThat(left()).isEmpty();
 
-        offsets.put(BILLING, json("{0:2}"));
+        offsets.put(BILLING, Map.of(0, 2L));
         assertThat(left()).containsExactly("8 unread (orders, group billing)");
     }
 
@@ -69,7 +68,7 @@ class BacklogTest {
 
     @Test
     void aGroupIsAbsentUntilItsOffsetsMoveAndKeepsItsDeadLetters() {
-        offsets.put(BILLING, json("{0:8,1:3}"));
+        offsets.put(BILLING, Map.of(0, 8L, 1, 3L));
         addTopic("%RETRY%billing", new QueueRange(0, 1));
         addTopic("%DLQ%billing", new QueueRange(0, 4));
         assertThat(absent(new AbsentGroups(Duration.ofDays(3)))).isEmpty();
@@ -77,15 +76,15 @@ class BacklogTest {
         assertThat(absent(finder))
                 .containsOnly("2 unread (orders, group billing)", "1 retries (%RETRY%billing, group billing)");
 
-        offsets.put(BILLING, json("{0:9,1:3}"));
+        offsets.put(BILLING, Map.of(0, 9L, 1, 3L));
         assertThat(absent(finder)).isEmpty();
     }
 
     @Test
     void aRunningGroupIsAbsentOnlyFromATopicThatItNoLongerReads() {
-        offsets.put(BILLING, json("{0:8,1:3}"));
+        offsets.put(BILLING, Map.of(0, 8L, 1, 3L));
         addTopic("audit", new QueueRange(0, 6));
-        offsets.put(new Subscription("audit", "billing"), json("{0:1}"));
+        offsets.put(new Subscription("audit", "billing"), Map.of(0, 1L));
         connected.put("billing", new Broker.Members("billing", "id", true, false, Set.of("orders")));
 
         assertThat(absent(new AbsentGroups(Duration.ofDays(1)))).containsExactly("5 unread (audit, group billing)");
@@ -98,8 +97,8 @@ class BacklogTest {
         assertThat(left())
                 .containsExactly("2 retries (%RETRY%billing, group billing)", "4 dead-letters (%DLQ%billing)");
 
-        offsets.put(new Subscription("%RETRY%billing", "billing"), json("{0:2}"));
-        offsets.put(new Subscription("%DLQ%billing", "repair"), json("{0:4}"));
+        offsets.put(new Subscription("%RETRY%billing", "billing"), Map.of(0, 2L));
+        offsets.put(new Subscription("%DLQ%billing", "repair"), Map.of(0, 4L));
         assertThat(left()).isEmpty();
     }
 
@@ -107,8 +106,8 @@ class BacklogTest {
     void waitingMessagesCountAlsoInADelayLevelThatTheBrokerHasNotBegun() {
         queues.put(BacklogFacts.DELAYED_TOPIC, List.of(new QueueRange(0, 7), new QueueRange(0, 1)));
         queues.put(BacklogFacts.TRANSACTION_CHECK.topic(), List.of(new QueueRange(0, 9)));
-        offsets.put(BacklogFacts.TRANSACTION_CHECK, json("{0:8}"));
-        statistics = "{scheduleMessageOffset_1:'5,7',timerCongestNum:'5',timerOffsetBehind:'1'}";
+        offsets.put(BacklogFacts.TRANSACTION_CHECK, Map.of(0, 8L));
+        statistics = Map.of("scheduleMessageOffset_1", "5,7", "timerCongestNum", "5", "timerOffsetBehind", "1");
         timed.put("rmq_sys_REVIVE_LOG_cluster", 2L);
 
         assertThat(left()).containsExactly("2 pops", "3 delayed", "4 timed", "1 transactions");
@@ -118,8 +117,8 @@ class BacklogTest {
     void aBroadcastingGroupIsNamedWhetherItRunsOrHasLeft() {
         offsets.clear();
         elsewhere = Map.of();
-        groups.put("cache", JsonObject.EMPTY);
-        groups.put("never-connected", JsonObject.EMPTY);
+        groups.put("cache", GroupSettings.NONE);
+        groups.put("never-connected", GroupSettings.NONE);
         addTopic("%RETRY%cache", new QueueRange(0, 0));
         assertThat(left()).containsExactly("8 no-offset (orders)", "broadcasting (group cache)");
 
@@ -130,13 +129,13 @@ class BacklogTest {
     @Test
     void whatTheBrokerDoesNotCountIsNamed() {
         settings = "reviveQueueNum=8\nenableLmq=true\npopConsumerKVServiceEnable=true";
-        topics.put(new TopicName("mapped"), TopicSettings.of(JsonObject.EMPTY, true));
+        topics.put(new TopicName("mapped"), TopicSettings.of(json("{}", TopicSettings.Config.class), true));
 
         assertThat(left()).containsExactly("light-queues", "rocksdb", "static-topic (mapped)");
     }
 
     private void addTopic(String name, QueueRange... ranges) {
-        topics.put(new TopicName(name), TopicSettings.of(JsonObject.EMPTY, false));
+        topics.put(new TopicName(name), TopicSettings.of(json("{}", TopicSettings.Config.class), false));
         queues.put(name, List.of(ranges));
     }
 
@@ -158,7 +157,7 @@ class BacklogTest {
                 new ConsumerState(groups, Set.of(), Map.copyOf(offsets), Set.of(), Optional.empty()),
                 connected,
                 queues,
-                json(statistics),
+                statistics,
                 timed);
     }
 }

@@ -2,18 +2,15 @@ package io.github.raftns.cli.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.cli.topics.SpreadPlan.Action;
 import io.github.raftns.cli.topics.SpreadPlan.Cause;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.TopicName;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,8 +38,8 @@ class SpreadPlannerTest {
     private Set<BrokerName> holders = Set.of(A, B);
     private String group = "{retryMaxTimes:3}";
     private final SortedMap<TopicName, TopicSettings> atTarget = new TreeMap<>();
-    private final SortedMap<String, JsonObject> groupsAtTarget = new TreeMap<>();
-    private final Map<Subscription, JsonObject> offsetsAtTarget = new HashMap<>();
+    private final SortedMap<String, GroupSettings> groupsAtTarget = new TreeMap<>();
+    private final Map<Subscription, Map<Integer, Long>> offsetsAtTarget = new HashMap<>();
     private List<QueueRange> storedAtTarget = List.of(new QueueRange(0, 0), new QueueRange(0, 0));
     private final List<String> obstacles = new ArrayList<>();
     private final Set<String> excludedGroups = new HashSet<>();
@@ -80,7 +77,7 @@ class SpreadPlannerTest {
 
     @Test
     void aStaticTopicIsNeverCopied() {
-        original = TopicSettings.of(json("{perm:6}"), true);
+        original = TopicSettings.of(json("{perm:6}", TopicSettings.Config.class), true);
         assertSkipped(Cause.STATIC, "it is static", Action.SKIP);
     }
 
@@ -195,7 +192,7 @@ class SpreadPlannerTest {
     void aGroupStartsAtTheOldestMessageOfEachQueueInWhichItHasNoOffset() {
         atTarget.put(topic, settings("{perm:6,readQueueNums:3}"));
         storedAtTarget = List.of(new QueueRange(5, 25), new QueueRange(0, 100), new QueueRange(0, 3));
-        offsetsAtTarget.put(BILLING, json("{1:90}"));
+        offsetsAtTarget.put(BILLING, Map.of(1, 90L));
 
         assertThat(plan().offsets())
                 .containsExactly(
@@ -208,17 +205,19 @@ class SpreadPlannerTest {
     @Test
     void aGroupIsOverwrittenOnlyIfTheTargetHasItWithDefaultsAndNoOffsets() {
         atTarget.put(topic, settings("{perm:6}"));
-        groupsAtTarget.put("billing", json("{retryMaxTimes:16,groupRetryPolicy:{type:'CUSTOMIZED'},attributes:{}}"));
-        offsetsAtTarget.put(new Subscription("%RETRY%billing", "billing"), json("{0:0}"));
+        groupsAtTarget.put(
+                "billing",
+                json("{retryMaxTimes:16,groupRetryPolicy:{type:'CUSTOMIZED'},attributes:{}}", GroupSettings.class));
+        offsetsAtTarget.put(new Subscription("%RETRY%billing", "billing"), Map.of(0, 0L));
         assertThat(plan().overwrittenGroups()).containsExactly("billing");
         assertThat(plan().warnings()).isEmpty();
 
-        offsetsAtTarget.put(BILLING, json("{0:0}"));
+        offsetsAtTarget.put(BILLING, Map.of(0, 0L));
         assertThat(plan().changesNothing()).isTrue();
         assertThat(plan().warnings()).singleElement().asString().contains("retryMaxTimes is 16 there and 3 on a");
 
         offsetsAtTarget.clear();
-        groupsAtTarget.put("billing", json("{retryMaxTimes:16,consumeEnable:false}"));
+        groupsAtTarget.put("billing", json("{retryMaxTimes:16,consumeEnable:false}", GroupSettings.class));
         assertThat(plan().changesNothing()).isTrue();
     }
 
@@ -257,9 +256,9 @@ class SpreadPlannerTest {
 
     private SpreadPlan plan() {
         ConsumerState consumers = new ConsumerState(
-                new TreeMap<>(Map.of("billing", json(group))),
+                new TreeMap<>(Map.of("billing", json(group, GroupSettings.class))),
                 forbidden,
-                Map.of(BILLING, json("{0:7}")),
+                Map.of(BILLING, Map.of(0, 7L)),
                 Set.of(),
                 Optional.empty());
         BrokerSettings settings = new BrokerSettings(Map.of());
@@ -311,14 +310,10 @@ class SpreadPlannerTest {
     }
 
     private static TopicSettings settings(String config) {
-        return TopicSettings.of(json(config), false);
+        return TopicSettings.of(json(config, TopicSettings.Config.class), false);
     }
 
-    static JsonObject json(String text) {
-        try {
-            return JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+    static <T> T json(String text, Class<T> type) {
+        return JsonRecords.MAPPER.readValue(text, type);
     }
 }

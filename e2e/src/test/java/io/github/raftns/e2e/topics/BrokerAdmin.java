@@ -2,7 +2,6 @@ package io.github.raftns.e2e.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -10,15 +9,16 @@ import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Sends a broker the requests of {@code mqadmin}, which saves starting that. */
 record BrokerAdmin(StockBroker broker, RequestSigner signer) {
@@ -120,44 +120,47 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
         ask(353, Map.of("topic", topic, "group", group, "readable", "false"), "");
     }
 
-    SortedMap<String, JsonObject> topics() throws IOException {
-        return read(21).table("topicConfigTable");
+    Map<String, JsonNode> topics() throws IOException {
+        return read(21).path("topicConfigTable")
+                .propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     long permission(String topic) throws IOException {
-        return topics().getOrDefault(topic, JsonObject.EMPTY).number("perm");
+        return read(21).path("topicConfigTable").path(topic).path("perm").asLong(0);
     }
 
-    JsonObject group(String group) throws IOException {
-        return read(201).object("subscriptionGroupTable").object(group);
+    JsonNode group(String group) throws IOException {
+        return read(201).path("subscriptionGroupTable").path(group);
     }
 
-    JsonObject forbidden() throws IOException {
-        return read(201).object("forbiddenTable");
+    JsonNode forbidden() throws IOException {
+        return read(201).path("forbiddenTable");
     }
 
-    JsonObject popModes() throws IOException {
+    JsonNode popModes() throws IOException {
         return read(402);
     }
 
     Collection<Object> offsets(String topic, String group) throws IOException {
-        return read(43).object("offsetTable")
-                .object(topic + "@" + group)
-                .fields()
-                .values();
+        return read(43).path("offsetTable")
+                .path(topic + "@" + group)
+                .valueStream()
+                .<Object>map(JsonNode::numberValue)
+                .toList();
     }
 
-    JsonObject statistics() throws IOException {
-        return read(28).object("table");
+    JsonNode statistics() throws IOException {
+        return read(28).path("table");
     }
 
     /** Returns its topics and groups with their data versions, and its offsets. */
-    List<JsonObject> everything() throws IOException {
+    List<JsonNode> everything() throws IOException {
         return List.of(read(21), read(201), read(43));
     }
 
-    private JsonObject read(int code) throws IOException {
-        return JsonObject.parse(ask(code, Map.of(), "").getBytes(StandardCharsets.UTF_8));
+    private JsonNode read(int code) throws IOException {
+        return JsonRecords.MAPPER.readTree(ask(code, Map.of(), ""));
     }
 
     private String ask(int code, Map<String, String> fields, String body) throws IOException {

@@ -220,7 +220,8 @@ final class DrainWaitE2E {
     /** A broker of RocketMQ 4 answers with an error during its first second. */
     private static void awaitStatistic(BrokerAdmin admin, String key, String value) {
         await().atMost(SpreadLab.TIMEOUT)
-                .untilAsserted(() -> assertThat(admin.statistics().text(key)).isEqualTo(value));
+                .untilAsserted(() ->
+                        assertThat(admin.statistics().path(key).asString("")).isEqualTo(value));
     }
 
     static Stream<StockRelease> newestOfEachMajorRelease() {

@@ -7,7 +7,6 @@ import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.ChildProcess;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Kills {@code ns} and brokers during a run, and changes topics behind its back. */
 @Tag(Group.COMPAT)
@@ -76,7 +76,7 @@ final class SpreadInterruptionsE2E {
         servers.spread(0, NOW);
 
         assertFinished(b);
-        List<JsonObject> finished = b.everything();
+        List<JsonNode> finished = b.everything();
         assertThat(servers.spread(0, NOW)).contains("There is nothing to copy");
         assertThat(b.everything()).isEqualTo(finished);
     }
@@ -216,9 +216,11 @@ final class SpreadInterruptionsE2E {
     }
 
     private static List<Long> permissions(BrokerAdmin broker) throws IOException {
-        Map<String, JsonObject> topics = broker.topics();
+        Map<String, JsonNode> topics = broker.topics();
         return TOPICS.stream()
-                .map(topic -> topics.getOrDefault(topic, JsonObject.EMPTY).number("perm"))
+                .map(topic -> topics.containsKey(topic)
+                        ? topics.get(topic).path("perm").asLong()
+                        : 0L)
                 .toList();
     }
 }

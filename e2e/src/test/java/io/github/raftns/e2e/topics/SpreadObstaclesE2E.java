@@ -3,7 +3,6 @@ package io.github.raftns.e2e.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.OtherRelease;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code spread} towards a broker that differs from the source, refuses something, or has parts of it already. */
 @Tag(Group.COMPAT)
@@ -37,7 +37,7 @@ final class SpreadObstaclesE2E {
         a.putGroup("billing", "");
         a.configure("enablePropertyFilter", "true");
         servers.ns(0, "address set broker-a " + a.broker().address() + " 127.0.0.1:30911");
-        List<JsonObject> before = b.everything();
+        List<JsonNode> before = b.everything();
 
         assertThat(servers.ns(0, "topics check --exclude orders"))
                 .containsPattern("enablePropertyFilter +true +broker-a")
@@ -103,8 +103,9 @@ final class SpreadObstaclesE2E {
         assertThat(b.offsets("orders", "active")).containsExactly(5, 0, 0, 0);
         assertThat(b.popModes()).isEqualTo(a.popModes());
         assertThat(b.group("paused")).isEqualTo(a.group("paused"));
-        assertThat(b.topics().get("%RETRY%paused").number("readQueueNums")).isEqualTo(3);
-        assertThat(b.group("active").flag("consumeEnable")).isTrue();
+        assertThat(b.topics().get("%RETRY%paused").path("readQueueNums").asInt())
+                .isEqualTo(3);
+        assertThat(b.group("active").path("consumeEnable").asBoolean()).isTrue();
         assertThat(servers.spread(0, NOW)).contains("There is nothing to copy");
     }
 

@@ -2,7 +2,6 @@ package io.github.raftns.e2e.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.OtherRelease;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Copies topics and groups between brokers of each release, with their ACL or TLS. */
 @Tag(Group.COMPAT)
@@ -146,7 +146,7 @@ final class SpreadReleasesE2E {
     private String copyWithTheAdminsKey() throws IOException, InterruptedException {
         a.putOffset("orders", "billing", 7);
         servers.ns(1, "topics check");
-        List<JsonObject> before = b.everything();
+        List<JsonNode> before = b.everything();
         assertThat(servers.spread(1, "--apply")).contains("its ACL needs a key").hasLineCount(1);
         assertThat(servers.spread(1, "--apply" + signingWith(new Credentials(ADMIN.accessKey(), "another-secret"))))
                 .contains("its ACL refuses the key")

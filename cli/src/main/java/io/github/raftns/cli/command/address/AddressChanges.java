@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
@@ -157,7 +156,7 @@ final class AddressChanges {
 
     private void report(List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun, ClusterStatus nodes) {
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, changes, warnings, dryRun));
+            Json.print(ns.out(), new Report(dryRun, changes, warnings));
         } else if (changes.isEmpty()) {
             ns.print("nothing changes: the cluster has these addresses already");
         } else {
@@ -175,20 +174,5 @@ final class AddressChanges {
         return action + change.former().map(former -> " (was " + former + ")").orElse("");
     }
 
-    private static void write(
-            JsonGenerator json, List<AddressPlan.Change> changes, List<String> warnings, boolean dryRun) {
-        json.writeStartObject();
-        json.writeBooleanProperty("dryRun", dryRun);
-        json.writeArrayPropertyStart("changes");
-        for (AddressPlan.Change change : changes) {
-            json.writeStartObject();
-            json.writeStringProperty("key", change.key());
-            json.writeStringProperty("former", change.former().orElse(null));
-            json.writeStringProperty("outer", change.outer().orElse(null));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        Json.texts(json, "warnings", warnings);
-        json.writeEndObject();
-    }
+    private record Report(boolean dryRun, List<AddressPlan.Change> changes, List<String> warnings) {}
 }

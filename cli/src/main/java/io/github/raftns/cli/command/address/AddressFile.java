@@ -1,15 +1,16 @@
 package io.github.raftns.cli.command.address;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
-import io.github.raftns.cli.json.JsonObject;
-import io.github.raftns.rpc.codec.JsonProblem;
+import io.github.raftns.cli.node.JsonReplies;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.Lookalikes;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the input of {@code ns address import}: lines with the arguments of {@code ns address set}, or either output of
@@ -117,22 +119,35 @@ final class AddressFile {
         }
     }
 
+    private record Listing(
+            @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.FAIL)
+            List<Listed> brokers) {}
+
+    /** @param outer null if the field is missing, and a node if it is JSON's null */
+    private record Listed(
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String name,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String registered,
+            JsonNode outer) {}
+
     private void addJson() throws CliFailure {
-        List<JsonObject> brokers;
+        List<Listed> brokers;
         try {
-            brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8))
-                    .list("brokers");
+            brokers = JsonReplies.read(EncodedBody.utf8(text.text()), Listing.class)
+                    .brokers();
         } catch (IOException malformed) {
             String cause = Lookalikes.firstIn(text.text())
                     .map(found -> "; the file has " + found)
                     .orElse("");
-            throw new CliFailure(name + " is not the JSON of 'ns address list': " + JsonProblem.of(malformed) + cause);
+            throw new CliFailure(name + " is not the JSON of 'ns address list': " + malformed.getMessage() + cause);
         }
         for (int number = 1; number <= brokers.size(); number++) {
-            JsonObject broker = brokers.get(number - 1);
+            Listed broker = brokers.get(number - 1);
             // Only an explicit null means no mapping, so that --prune removes none because of a misspelt field.
-            if (!broker.fields().containsKey("outer") || broker.fields().get("outer") != null) {
-                List<String> words = List.of(broker.text("name"), broker.text("registered"), broker.text("outer"));
+            if (broker.outer() == null || !broker.outer().isNull()) {
+                List<String> words = List.of(
+                        broker.name(),
+                        broker.registered(),
+                        broker.outer() == null ? "" : broker.outer().asString(""));
                 add(words, new InputPlace(name + ", entry " + number + ": ", number), "in entry ");
             }
         }

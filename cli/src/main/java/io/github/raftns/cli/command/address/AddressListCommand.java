@@ -8,7 +8,6 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.kv.KvCommand;
-import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.message.OuterAddresses;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns address list}. */
 @Command(
@@ -77,7 +75,7 @@ final class AddressListCommand implements Callable<Integer> {
                 .filter(row -> addresses.lacks(row.broker(), row.registered()))
                 .forEach(row -> warnings.add(OuterAddressText.missing(addresses, row.broker(), row.registered())));
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, rows, warnings));
+            Json.print(ns.out(), new Report(rows.stream().map(BrokerJson::new).toList(), warnings));
         } else {
             print(ns, rows);
         }
@@ -137,20 +135,15 @@ final class AddressListCommand implements Callable<Integer> {
         table.printTo(ns.out());
     }
 
-    private static void write(JsonGenerator json, List<Row> rows, List<String> warnings) {
-        json.writeStartObject();
-        json.writeArrayPropertyStart("brokers");
-        for (Row row : rows) {
-            json.writeStartObject();
-            json.writeStringProperty("name", row.broker().value());
-            JsonValues.write(json, "id", row.id().map(BrokerId::value).orElse(null));
-            json.writeStringProperty("registered", row.registered().value());
-            json.writeStringProperty(
-                    "outer", row.outer().map(HostPort::toString).orElse(null));
-            json.writeEndObject();
+    private record Report(List<BrokerJson> brokers, List<String> warnings) {}
+
+    private record BrokerJson(String name, Optional<Long> id, String registered, Optional<String> outer) {
+        BrokerJson(Row row) {
+            this(
+                    row.broker().value(),
+                    row.id().map(BrokerId::value),
+                    row.registered().value(),
+                    row.outer().map(HostPort::toString));
         }
-        json.writeEndArray();
-        Json.texts(json, "warnings", warnings);
-        json.writeEndObject();
     }
 }

@@ -4,7 +4,6 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.cli.topics.DrainWait.Count;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Remainder;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.core.JsonGenerator;
 
 /** Prints the messages that {@code ns drain --wait} finds on a broker, and whether the broker may stop. */
 final class BacklogPrinter {
@@ -117,23 +115,24 @@ final class BacklogPrinter {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Remainder.Kind.class)));
     }
 
-    static void writeFields(JsonGenerator json, Count count) {
-        json.writeBooleanProperty("mayStop", count.mayStop());
-        write(json, "left", count.left());
-        write(json, "waived", count.waived());
+    /** Holds the fields that {@code --wait} adds to the JSON of a drain. */
+    record CountJson(boolean mayStop, List<RemainderJson> left, List<RemainderJson> waived) {
+        CountJson(Count count) {
+            this(
+                    count.mayStop(),
+                    count.left().stream().map(RemainderJson::new).toList(),
+                    count.waived().stream().map(RemainderJson::new).toList());
+        }
     }
 
-    private static void write(JsonGenerator json, String name, List<Remainder> remainders) {
-        json.writeArrayPropertyStart(name);
-        for (Remainder each : remainders) {
-            json.writeStartObject();
-            json.writeStringProperty("kind", each.kind().toString());
-            JsonValues.write(json, "messages", each.kind().effect == Effect.COUNTED ? each.messages() : null);
-            Json.textOrNull(json, "topic", each.topic());
-            Json.textOrNull(json, "group", each.group());
-            json.writeStringProperty("advice", each.advice());
-            json.writeEndObject();
+    record RemainderJson(String kind, Long messages, String topic, String group, String advice) {
+        RemainderJson(Remainder each) {
+            this(
+                    each.kind().toString(),
+                    each.kind().effect == Effect.COUNTED ? each.messages() : null,
+                    Json.orNull(each.topic()),
+                    Json.orNull(each.group()),
+                    each.advice());
         }
-        json.writeEndArray();
     }
 }

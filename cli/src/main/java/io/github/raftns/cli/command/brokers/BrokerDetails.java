@@ -1,8 +1,10 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.brokers.BrokerRows.MaskJson;
 import io.github.raftns.cli.command.events.EventPrinter;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupReplica;
@@ -17,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
@@ -70,18 +71,18 @@ record BrokerDetails(String name, RegisteredBrokers table, List<LostBroker> lost
         }
     }
 
-    void write(JsonGenerator json, long now) {
-        json.writeStartObject();
-        json.writeStringProperty("name", name);
-        Json.texts(json, "states", states());
-        json.writeNumberProperty("topics", topics());
-        BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
-        json.writeArrayPropertyStart("members");
-        BrokerRows.writeReplicas(json, table, lost, now);
-        json.writeEndArray();
-        Json.messages(json, "events", events);
-        json.writeEndObject();
+    void printJson(NsContext ns, long now) {
+        MaskJson mask = MaskJson.of(mask().orElse(WriteMask.getDefaultInstance()), now);
+        Json.print(ns.out(), new Report(name, states(), topics(), mask, BrokerRows.replicas(table, lost, now), events));
     }
+
+    private record Report(
+            String name,
+            List<String> states,
+            int topics,
+            @JsonUnwrapped MaskJson mask,
+            List<BrokerRows.RowJson> members,
+            List<Event> events) {}
 
     private Optional<WriteMask> mask() {
         return table.getMasksList().stream().findFirst();

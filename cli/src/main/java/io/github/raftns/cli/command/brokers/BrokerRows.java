@@ -1,16 +1,19 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.FenceText;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
+import io.github.raftns.rpc.wire.SkippedTopicRow;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /** Prints the rows of a list of brokers, as text or JSON. */
 final class BrokerRows {
@@ -123,92 +125,113 @@ final class BrokerRows {
         return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
     }
 
-    static void write(JsonGenerator json, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
-        json.writeStartArray();
-        writeReplicas(json, brokers, lost, now);
-        for (WriteMask mask : Masks.withoutBroker(brokers)) {
-            json.writeStartObject();
-            json.writeStringProperty("name", mask.getBrokerName());
-            writeMask(json, mask, now);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static void printJson(NsContext ns, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
+        List<RowJson> rows = replicas(brokers, lost, now);
+        Masks.withoutBroker(brokers)
+                .forEach(mask -> rows.add(new OnlyMaskJson(mask.getBrokerName(), MaskJson.of(mask, now))));
+        Json.print(ns.out(), rows);
     }
 
-    /** Writes an object for each registered broker, and then one without {@code address} for each other replica. */
-    static void writeReplicas(JsonGenerator json, RegisteredBrokers brokers, List<LostBroker> lost, long now) {
+    /** Returns an object for each registered broker, and then one without {@code address} for each other replica. */
+    static List<RowJson> replicas(RegisteredBrokers brokers, List<LostBroker> lost, long now) {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
+        List<RowJson> rows = new ArrayList<>();
         for (BrokerRow row : brokers.getBrokersList()) {
-            json.writeStartObject();
-            writeFields(json, row, brokers, now);
-            if (replicaIds.containsKey(row)) {
-                json.writeNumberProperty("replica", replicaIds.get(row));
-            }
-            json.writeEndObject();
+            rows.add(new RegisteredJson(row, MaskJson.of(Masks.of(row, brokers), now), replicaIds.get(row)));
         }
-        for (GroupReplica unregistered : GroupReplica.unregistered(brokers)) {
-            json.writeStartObject();
-            json.writeStringProperty("cluster", unregistered.group().getCluster());
-            json.writeStringProperty("name", unregistered.group().getName());
-            json.writeStringProperty("replicaAddress", unregistered.replica().getAddress());
-            json.writeNumberProperty("replica", unregistered.replica().getId());
-            json.writeStringProperty("state", unregistered.state().toString());
-            json.writeEndObject();
+        for (GroupReplica each : GroupReplica.unregistered(brokers)) {
+            rows.add(new UnregisteredJson(
+                    each.group().getCluster(),
+                    each.group().getName(),
+                    each.replica().getAddress(),
+                    each.replica().getId(),
+                    each.state().toString()));
         }
-        for (LostBroker broker : lost) {
-            json.writeStartObject();
-            json.writeStringProperty("name", broker.getName());
-            json.writeStringProperty("state", "lost");
-            json.writeName("lost");
-            MessageJson.write(json, broker);
-            json.writeEndObject();
+        lost.forEach(broker -> rows.add(new LostJson(broker.getName(), "lost", broker)));
+        return rows;
+    }
+
+    /** Lists the kinds of object in the JSON of a list of brokers. */
+    sealed interface RowJson {}
+
+    @JsonInclude(Include.NON_NULL)
+    private record RegisteredJson(
+            String cluster,
+            String name,
+            long id,
+            String address,
+            long epoch,
+            DataVersionJson dataVersion,
+            String haAddress,
+            long heartbeatTimeoutMillis,
+            String zone,
+            boolean actingMaster,
+            int topics,
+            List<SkippedTopicRow> skippedTopics,
+            long leaseLeftMillis,
+            long heardAgeMillis,
+            String heardBy,
+            boolean pathProven,
+            boolean answersOnChannel,
+            String notes,
+            boolean fenced,
+            Long fencedSinceMillis,
+            String fenceCause,
+            String fenceReason,
+            Integer closedTopics,
+            List<String> closedTopicNames,
+            String noFenceReason,
+            @JsonUnwrapped MaskJson mask,
+            Long replica)
+            implements RowJson {
+        RegisteredJson(BrokerRow row, MaskJson mask, Long replica) {
+            this(
+                    row.getCluster(),
+                    row.getName(),
+                    row.getId(),
+                    row.getAddress(),
+                    row.getEpoch(),
+                    new DataVersionJson(row.getDataStateVersion(), row.getDataTimestamp(), row.getDataCounter()),
+                    row.getHaAddress(),
+                    row.getHeartbeatTimeoutMillis(),
+                    row.getZone(),
+                    row.getActingMaster(),
+                    row.getTopics(),
+                    row.getSkippedTopicsList(),
+                    row.getLeaseLeftMillis(),
+                    row.getHeardAgeMillis(),
+                    row.getHeardBy(),
+                    row.getPathProven(),
+                    row.getAnswersOnChannel(),
+                    row.getNotes(),
+                    row.getFenced(),
+                    row.getFenced() ? row.getFencedSinceMillis() : null,
+                    row.getFenced() ? row.getFenceCause() : null,
+                    row.getFenced() ? row.getFenceReason() : null,
+                    row.hasClosedTopics() ? row.getClosedTopics() : null,
+                    row.hasClosedTopics() ? row.getClosedTopicNamesList() : null,
+                    row.getNoFenceReason(),
+                    mask,
+                    replica);
         }
     }
 
-    private static void writeFields(JsonGenerator json, BrokerRow row, RegisteredBrokers brokers, long now) {
-        json.writeStringProperty("cluster", row.getCluster());
-        json.writeStringProperty("name", row.getName());
-        json.writeNumberProperty("id", row.getId());
-        json.writeStringProperty("address", row.getAddress());
-        json.writeNumberProperty("epoch", row.getEpoch());
-        json.writeObjectPropertyStart("dataVersion");
-        json.writeNumberProperty("stateVersion", row.getDataStateVersion());
-        json.writeNumberProperty("timestamp", row.getDataTimestamp());
-        json.writeNumberProperty("counter", row.getDataCounter());
-        json.writeEndObject();
-        json.writeStringProperty("haAddress", row.getHaAddress());
-        json.writeNumberProperty("heartbeatTimeoutMillis", row.getHeartbeatTimeoutMillis());
-        json.writeStringProperty("zone", row.getZone());
-        json.writeBooleanProperty("actingMaster", row.getActingMaster());
-        json.writeNumberProperty("topics", row.getTopics());
-        BrokerSkippedTopics.write(json, row);
-        json.writeNumberProperty("leaseLeftMillis", row.getLeaseLeftMillis());
-        json.writeNumberProperty("heardAgeMillis", row.getHeardAgeMillis());
-        json.writeStringProperty("heardBy", row.getHeardBy());
-        json.writeBooleanProperty("pathProven", row.getPathProven());
-        json.writeBooleanProperty("answersOnChannel", row.getAnswersOnChannel());
-        json.writeStringProperty("notes", row.getNotes());
-        json.writeBooleanProperty("fenced", row.getFenced());
-        if (row.getFenced()) {
-            json.writeNumberProperty("fencedSinceMillis", row.getFencedSinceMillis());
-            json.writeStringProperty("fenceCause", row.getFenceCause());
-            json.writeStringProperty("fenceReason", row.getFenceReason());
-        }
-        if (row.hasClosedTopics()) {
-            json.writeNumberProperty("closedTopics", row.getClosedTopics());
-            Json.texts(json, "closedTopicNames", row.getClosedTopicNamesList());
-        }
-        json.writeStringProperty("noFenceReason", row.getNoFenceReason());
-        writeMask(json, Masks.of(row, brokers), now);
-    }
+    private record DataVersionJson(long stateVersion, long timestamp, long counter) {}
 
-    static void writeMask(JsonGenerator json, WriteMask mask, long now) {
-        long sinceMillis = mask.getSinceMillis();
-        json.writeNumberProperty("maskSinceMillis", sinceMillis);
-        if (sinceMillis != 0) {
-            json.writeStringProperty("maskSince", Masks.since(sinceMillis));
-            json.writeNumberProperty("maskAgeMillis", Ages.of(sinceMillis, now));
+    private record UnregisteredJson(String cluster, String name, String replicaAddress, long replica, String state)
+            implements RowJson {}
+
+    private record LostJson(String name, String state, LostBroker lost) implements RowJson {}
+
+    private record OnlyMaskJson(String name, @JsonUnwrapped MaskJson mask) implements RowJson {}
+
+    @JsonInclude(Include.NON_NULL)
+    record MaskJson(long maskSinceMillis, String maskSince, Long maskAgeMillis, boolean drained) {
+        static MaskJson of(WriteMask mask, long now) {
+            long sinceMillis = mask.getSinceMillis();
+            return sinceMillis == 0
+                    ? new MaskJson(0, null, null, mask.getDrained())
+                    : new MaskJson(sinceMillis, Masks.since(sinceMillis), Ages.of(sinceMillis, now), mask.getDrained());
         }
-        json.writeBooleanProperty("drained", mask.getDrained());
     }
 }

@@ -7,7 +7,6 @@ import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
 import java.util.List;
-import tools.jackson.core.JsonGenerator;
 
 /** Collects and prints, for {@code ns brokers}, the topics that brokers report but that cannot be stored. */
 final class BrokerSkippedTopics {
@@ -46,16 +45,5 @@ final class BrokerSkippedTopics {
         }
         ns.print("");
         table.printTo(ns.out());
-    }
-
-    static void write(JsonGenerator json, BrokerRow row) {
-        json.writeArrayPropertyStart("skippedTopics");
-        for (SkippedTopicRow topic : row.getSkippedTopicsList()) {
-            json.writeStartObject();
-            json.writeStringProperty("name", topic.getName());
-            json.writeStringProperty("reason", topic.getReason());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 }

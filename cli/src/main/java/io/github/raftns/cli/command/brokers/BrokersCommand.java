@@ -5,7 +5,6 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
-import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.LossReport;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
@@ -79,7 +78,7 @@ public final class BrokersCommand implements Callable<Integer> {
                 return 0;
             }
             if (ns.json()) {
-                Json.print(ns.out(), json -> BrokerRows.write(json, brokers, lost, now));
+                BrokerRows.printJson(ns, brokers, lost, now);
             } else {
                 BrokerRows.print(ns, brokers, lost, now);
             }
@@ -131,7 +130,7 @@ public final class BrokersCommand implements Callable<Integer> {
         BrokerDetails details = BrokerDetails.of(name.value(), brokers, lost, events);
         if (details.exists() || !details.lost().isEmpty() || !events.isEmpty()) {
             if (ns.json()) {
-                Json.print(ns.out(), json -> details.write(json, now));
+                details.printJson(ns, now);
             } else {
                 details.print(ns, now);
             }

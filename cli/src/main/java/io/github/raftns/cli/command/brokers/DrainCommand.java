@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.raftns.cli.command.BrokerArgument;
 import io.github.raftns.cli.command.BrokerSecurityOptions;
 import io.github.raftns.cli.command.CliFailure;
@@ -17,7 +18,6 @@ import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Placement;
 import io.github.raftns.cli.topics.TopicsFailure;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
@@ -28,6 +28,7 @@ import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -132,11 +133,7 @@ public final class DrainCommand implements Callable<Integer> {
     private int listLastWritable(Placement placement) {
         List<String> topics = lastWritable(placement);
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                Json.texts(json, "lastWritableTopics", topics);
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), Map.of("lastWritableTopics", topics));
         } else if (topics.isEmpty()) {
             ns.print("Each topic that " + broker + " takes messages for has another writable broker.");
         } else {
@@ -225,17 +222,29 @@ public final class DrainCommand implements Callable<Integer> {
         }
     }
 
+    /** @param count null without {@code --wait} */
+    private record Report(
+            boolean known,
+            boolean changed,
+            int topics,
+            List<String> nearNames,
+            List<String> orderTopics,
+            List<String> lastWritableTopics,
+            @JsonUnwrapped BacklogPrinter.CountJson count) {}
+
     private void printJson(Drained drained, Optional<DrainWait.Count> count) {
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                MessageJson.writeFields(json, drained.reply());
-                Json.texts(json, "lastWritableTopics", drained.lastWritableTopics());
-                if (count.isPresent()) {
-                    BacklogPrinter.writeFields(json, count.get());
-                }
-                json.writeEndObject();
-            });
+            DrainReply reply = drained.reply();
+            Json.print(
+                    ns.out(),
+                    new Report(
+                            reply.getKnown(),
+                            reply.getChanged(),
+                            reply.getTopics(),
+                            reply.getNearNamesList(),
+                            reply.getOrderTopicsList(),
+                            drained.lastWritableTopics(),
+                            count.map(BacklogPrinter.CountJson::new).orElse(null)));
         }
     }
 

@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns compare}, which shows whether the cluster can replace running stock NameServers. */
 @Command(
@@ -106,9 +106,21 @@ public final class CompareCommand implements Callable<Integer> {
         }
         String summary = summary(here, brokers, topics, tables);
         if (ns.json()) {
-            int brokersSeen = brokers;
-            int topicsSeen = topics;
-            Json.print(ns.out(), json -> write(json, here, differences, problems, brokersSeen, topicsSeen, tables));
+            List<String> switches =
+                    ClusterSetting.ofStock().stream().map(ClusterSetting::key).toList();
+            Json.print(
+                    ns.out(),
+                    new Report(
+                            differences.isEmpty() && problems.isEmpty(),
+                            here.toString(),
+                            Json.texts(stock),
+                            new Compared(
+                                    brokers,
+                                    topics,
+                                    tables.stream().map(KvNamespace::value).toList(),
+                                    switches),
+                            differences.stream().map(DifferenceJson::new),
+                            problems));
         } else {
             print(differences);
             ns.print(conclusion(differences.size(), problems) + ": " + summary);
@@ -172,54 +184,27 @@ public final class CompareCommand implements Callable<Integer> {
         table.printTo(ns.out());
     }
 
-    private void write(
-            JsonGenerator json,
-            HostPort here,
-            List<Difference> differences,
-            List<String> problems,
-            int brokers,
-            int topics,
-            List<KvNamespace> tables) {
-        json.writeStartObject();
-        json.writeBooleanProperty("equal", differences.isEmpty() && problems.isEmpty());
-        json.writeStringProperty("node", here.toString());
-        json.writeArrayPropertyStart("stock");
-        for (HostPort each : stock) {
-            json.writeString(each.toString());
+    private record Report(
+            boolean equal,
+            String node,
+            List<String> stock,
+            Compared compared,
+            Stream<DifferenceJson> differences,
+            List<String> problems) {}
+
+    private record Compared(int brokerNames, int topics, List<String> namespaces, List<String> switches) {}
+
+    private record DifferenceJson(
+            String stock, String part, String of, String what, String atStock, String here, String note) {
+        DifferenceJson(Difference each) {
+            this(
+                    each.stock().toString(),
+                    each.part().toString(),
+                    each.subject(),
+                    each.field(),
+                    each.atStock(),
+                    each.here(),
+                    each.note());
         }
-        json.writeEndArray();
-        json.writeObjectPropertyStart("compared");
-        json.writeNumberProperty("brokerNames", brokers);
-        json.writeNumberProperty("topics", topics);
-        json.writeArrayPropertyStart("namespaces");
-        for (KvNamespace each : tables) {
-            json.writeString(each.value());
-        }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("switches");
-        for (ClusterSetting each : ClusterSetting.ofStock()) {
-            json.writeString(each.key());
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-        json.writeArrayPropertyStart("differences");
-        for (Difference difference : differences) {
-            json.writeStartObject();
-            json.writeStringProperty("stock", difference.stock().toString());
-            json.writeStringProperty("part", difference.part().toString());
-            json.writeStringProperty("of", difference.subject());
-            json.writeStringProperty("what", difference.field());
-            json.writeStringProperty("atStock", difference.atStock());
-            json.writeStringProperty("here", difference.here());
-            json.writeStringProperty("note", difference.note());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("problems");
-        for (String problem : problems) {
-            json.writeString(problem);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 }

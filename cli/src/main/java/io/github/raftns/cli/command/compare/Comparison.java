@@ -6,7 +6,6 @@ import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -229,7 +228,7 @@ final class Comparison {
             walk.failures.put(
                     from + " " + unit,
                     "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": the answer of " + from
-                            + " cannot be read: " + JsonProblem.of(unreadable));
+                            + " cannot be read: " + unreadable.getMessage());
             return Optional.empty();
         }
     }

@@ -1,6 +1,9 @@
 package io.github.raftns.cli.command.compare;
 
-import io.github.raftns.cli.json.LenientJson;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.github.raftns.cli.node.JsonReplies;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
@@ -11,9 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Flattens one response of a NameServer, so that two can be compared field by field, whatever their order and JSON
@@ -42,22 +49,21 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
     /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): the fields of each broker name, and of the topic itself. */
     static Facts ofRoute(EncodedBody body) throws IOException {
         Facts facts = none();
-        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
-            switch (jsonField.getKey()) {
+        for (Map.Entry<String, JsonNode> field : read(body)) {
+            switch (field.getKey()) {
                 case "queueDatas" -> {
-                    for (Object one : list(jsonField)) {
-                        facts.queueOrder.add(facts.addBroker(map(jsonField.getKey(), one)));
+                    for (JsonNode queues : list(field)) {
+                        facts.queueOrder.add(facts.addBroker(queues));
                     }
                 }
                 case "brokerDatas" -> {
-                    for (Object one : list(jsonField)) {
-                        facts.addBroker(map(jsonField.getKey(), one));
+                    for (JsonNode broker : list(field)) {
+                        facts.addBroker(broker);
                     }
                 }
                 case "topicQueueMappingByBroker" ->
-                    map(jsonField.getKey(), jsonField.getValue())
-                            .forEach((broker, mapping) -> flatten("mapping", mapping, facts.of(broker)));
-                default -> flatten(jsonField.getKey(), jsonField.getValue(), facts.of(WHOLE));
+                    object(field).forEachEntry((broker, mapping) -> flatten("mapping", mapping, facts.of(broker)));
+                default -> flatten(field.getKey(), field.getValue(), facts.of(WHOLE));
             }
         }
         return facts.withoutEmpty();
@@ -66,19 +72,18 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
     /** Reads a reply to {@code CLUSTER_INFO} (code 106): broker names, and the broker names of each cluster. */
     static Facts ofClusterInfo(EncodedBody body) throws IOException {
         Facts facts = none();
-        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
-            switch (jsonField.getKey()) {
+        for (Map.Entry<String, JsonNode> field : read(body)) {
+            switch (field.getKey()) {
                 case "brokerAddrTable" -> {
-                    for (Object broker :
-                            map(jsonField.getKey(), jsonField.getValue()).values()) {
-                        facts.addBroker(map(jsonField.getKey(), broker));
+                    for (JsonNode broker : object(field)) {
+                        facts.addBroker(broker);
                     }
                 }
                 case "clusterAddrTable" ->
-                    map(jsonField.getKey(), jsonField.getValue())
-                            .forEach((cluster, names) ->
+                    object(field)
+                            .forEachEntry((cluster, names) ->
                                     flatten("brokerNames", names, facts.of(CLUSTER_PREFIX + cluster)));
-                default -> flatten(jsonField.getKey(), jsonField.getValue(), facts.of(WHOLE));
+                default -> flatten(field.getKey(), field.getValue(), facts.of(WHOLE));
             }
         }
         return facts.withoutEmpty();
@@ -86,27 +91,23 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
 
     /** Reads a reply to {@code ALL_TOPICS} (code 206): topics. */
     static Facts ofTopics(EncodedBody body) throws IOException {
+        record TopicList(
+                @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
+                List<String> topicList) {}
         Facts facts = none();
-        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
-            if (jsonField.getKey().equals("topicList")) {
-                list(jsonField).forEach(topic -> facts.of(String.valueOf(topic)).put(VALUE, "listed"));
-            }
-        }
+        JsonReplies.read(body, TopicList.class)
+                .topicList()
+                .forEach(topic -> facts.of(topic).put(VALUE, "listed"));
         return facts;
     }
 
     /** Reads a reply to {@code LIST_KV} (code 219). The items become the fields of {@link #WHOLE}. */
     public static Facts ofKvTable(EncodedBody body) throws IOException {
-        Facts facts = ofNoItems();
-        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
-            if (jsonField.getKey().equals("table")) {
-                map(jsonField.getKey(), jsonField.getValue()).forEach((key, value) -> {
-                    if (value != null) {
-                        facts.of(WHOLE).put(key, String.valueOf(value));
-                    }
-                });
-            }
-        }
+        record KvTable(
+                @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
+                Map<String, String> table) {}
+        Facts facts = none();
+        facts.of(WHOLE).putAll(JsonReplies.read(body, KvTable.class).table());
         return facts;
     }
 
@@ -136,16 +137,16 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
     }
 
     /** Adds the fields of a broker, and returns its name. */
-    private String addBroker(SortedMap<String, Object> broker) throws IOException {
-        if (!(broker.get("brokerName") instanceof String name)) {
-            throw new IOException("a broker without a name");
-        }
+    private String addBroker(JsonNode broker) throws IOException {
+        String name = broker.path("brokerName")
+                .stringValueOpt()
+                .orElseThrow(() -> new IOException("a broker without a name"));
         SortedMap<String, String> fields = of(name);
-        broker.forEach((field, value) -> {
+        broker.forEachEntry((field, value) -> {
             // RocketMQ 4.9 has no acting masters and omits this field, so false is treated as absent.
-            boolean silent = field.equals("enableActingMaster") && "false".equals(value);
+            boolean silent = field.equals("enableActingMaster") && text(value).equals("false");
             if (field.equals("perm")) {
-                fields.put(field, permission(String.valueOf(value)));
+                fields.put(field, permission(text(value)));
             } else if (!field.equals("brokerName") && !silent) {
                 flatten(field, value, fields);
             }
@@ -162,16 +163,26 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         return this;
     }
 
-    private static void flatten(String path, Object value, SortedMap<String, String> into) {
-        if (value instanceof Map<?, ?> jsonFields) {
-            jsonFields.forEach((name, jsonField) -> flatten(path + " " + name, jsonField, into));
-        } else if (value instanceof List<?> elements) {
-            if (!elements.isEmpty()) {
-                into.put(path, elements.stream().map(String::valueOf).sorted().collect(Collectors.joining(", ")));
+    private static void flatten(String path, JsonNode value, SortedMap<String, String> into) {
+        if (value.isObject()) {
+            value.forEachEntry((name, field) -> flatten(path + " " + name, field, into));
+        } else if (value.isArray()) {
+            if (!value.isEmpty()) {
+                into.put(path, value.valueStream().map(Facts::text).sorted().collect(Collectors.joining(", ")));
             }
-        } else if (value != null) {
-            into.put(path, value.toString());
+        } else if (!value.isNull()) {
+            into.put(path, text(value));
         }
+    }
+
+    /** Returns a text without its quotes, and any other value as JSON with sorted keys. */
+    private static String text(JsonNode value) {
+        return value.isString() || value.isNumber() || value.isBoolean()
+                ? value.asString()
+                : JsonRecords.MAPPER
+                        .writer()
+                        .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                        .writeValueAsString(value);
     }
 
     private static String permission(String number) {
@@ -183,30 +194,24 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         }
     }
 
-    private static SortedMap<String, Object> read(EncodedBody body) throws IOException {
-        return LenientJson.object(body.toByteArray());
+    private static Set<Map.Entry<String, JsonNode>> read(EncodedBody body) throws IOException {
+        return JsonReplies.read(body, ObjectNode.class).properties();
     }
 
-    private static List<?> list(Map.Entry<String, Object> jsonField) throws IOException {
-        if (jsonField.getValue() == null) {
-            return List.of();
+    /** A null counts as an empty list. */
+    private static JsonNode list(Map.Entry<String, JsonNode> field) throws IOException {
+        if (!field.getValue().isNull() && !field.getValue().isArray()) {
+            throw new IOException("'" + field.getKey() + "' is not a list");
         }
-        if (jsonField.getValue() instanceof List<?> elements) {
-            return elements;
-        }
-        throw new IOException("'" + jsonField.getKey() + "' is not a list");
+        return field.getValue();
     }
 
-    private static SortedMap<String, Object> map(String what, Object value) throws IOException {
-        SortedMap<String, Object> jsonFields = new TreeMap<>();
-        if (value == null) {
-            return jsonFields;
+    /** A null counts as an empty object. */
+    private static JsonNode object(Map.Entry<String, JsonNode> field) throws IOException {
+        if (!field.getValue().isNull() && !field.getValue().isObject()) {
+            throw new IOException("'" + field.getKey() + "' is not an object");
         }
-        if (value instanceof Map<?, ?> given) {
-            given.forEach((name, jsonField) -> jsonFields.put(name.toString(), jsonField));
-            return jsonFields;
-        }
-        throw new IOException("'" + what + "' is not an object");
+        return field.getValue();
     }
 
     /** Formats the fields of one subject as one line. */

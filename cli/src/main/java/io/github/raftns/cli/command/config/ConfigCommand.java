@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.config;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Converters;
@@ -24,7 +25,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns config}, which shows and changes the cluster settings. */
 @Command(
@@ -120,13 +120,11 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         Map<ClusterSetting, String> values = read();
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartArray();
-                for (Map.Entry<ClusterSetting, String> value : values.entrySet()) {
-                    write(json, value.getKey(), value.getValue());
-                }
-                json.writeEndArray();
-            });
+            Json.print(
+                    ns.out(),
+                    values.entrySet().stream()
+                            .map(each -> new SettingJson(each.getKey(), each.getValue()))
+                            .toList());
         } else {
             Table table = new Table("KEY", "VALUE", "DEFAULT", "MEANING WHEN TRUE");
             values.forEach((setting, value) ->
@@ -155,18 +153,19 @@ public final class ConfigCommand implements Callable<Integer> {
 
     private void print(ClusterSetting setting, String value, String line) {
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, setting, value));
+            Json.print(ns.out(), new SettingJson(setting, value));
         } else {
             ns.print(line);
         }
     }
 
-    private static void write(JsonGenerator json, ClusterSetting setting, String value) {
-        json.writeStartObject();
-        json.writeStringProperty("key", setting.key());
-        json.writeBooleanProperty("value", Boolean.parseBoolean(value));
-        json.writeBooleanProperty("default", setting.initialValue());
-        json.writeStringProperty("meaning", setting.meaning());
-        json.writeEndObject();
+    private record SettingJson(
+            String key,
+            boolean value,
+            @JsonProperty("default") boolean initial,
+            String meaning) {
+        SettingJson(ClusterSetting setting, String value) {
+            this(setting.key(), Boolean.parseBoolean(value), setting.initialValue(), setting.meaning());
+        }
     }
 }

@@ -9,7 +9,6 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
@@ -114,17 +113,7 @@ final class FailoverCaller {
     /** Returns the exit code. */
     int print() {
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                json.writeArrayPropertyStart("groups");
-                for (FailoverStatus group : groups) {
-                    MessageJson.write(json, group);
-                }
-                json.writeEndArray();
-                Json.texts(json, "problems", problems);
-                Json.texts(json, "warnings", warnings);
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), new Report(groups, problems, warnings));
         } else if (!groups.isEmpty()) {
             printTable();
         } else if (problems.isEmpty()) {
@@ -134,6 +123,8 @@ final class FailoverCaller {
         warnings.forEach(warning -> ns.note("warning: " + warning));
         return problems.isEmpty() ? 0 : 1;
     }
+
+    private record Report(List<FailoverStatus> groups, List<String> problems, List<String> warnings) {}
 
     private void printTable() {
         Table table = new Table(

@@ -2,7 +2,6 @@ package io.github.raftns.cli.command.inspect;
 
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.OfflineDirectory.Backup;
 import io.github.raftns.rpc.offline.OfflineDirectory.Coverage;
@@ -11,6 +10,8 @@ import io.github.raftns.rpc.offline.OfflineDirectory.Row;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -33,28 +34,18 @@ final class InspectPrinter {
 
     /** Returns whether the output is still open. */
     boolean printEntry(Entry entry) {
-        return printLine(entry.index() + " term=" + entry.term() + " " + entry.type(), entry.fields(), json -> {
-            json.writeNumberProperty("index", entry.index());
-            json.writeNumberProperty("term", entry.term());
-            json.writeStringProperty("type", entry.type());
-        });
+        return printLine(entry.index() + " term=" + entry.term() + " " + entry.type(), entry.fields(), entry);
     }
 
     /** Returns whether the output is still open. */
     boolean printRow(Row row) {
-        return printLine(text(row.key()), row.fields(), json -> json.writeStringProperty("key", row.key()));
+        return printLine(text(row.key()), row.fields(), row);
     }
 
-    private boolean printLine(String textStart, Map<String, Object> fields, Json.Writing jsonStart) {
+    private boolean printLine(String textStart, Map<String, Object> fields, Record document) {
         empty = false;
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                jsonStart.to(json);
-                json.writeName("fields");
-                JsonValues.write(json, fields);
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), document);
         } else {
             ns.print(fields.isEmpty() ? textStart : textStart + " " + pairs(fields));
         }
@@ -68,21 +59,30 @@ final class InspectPrinter {
             ns.print(describe(coverage));
             return;
         }
-        Json.print(ns.out(), json -> {
-            json.writeStartObject();
-            json.writeStringProperty("file", file.toString());
-            json.writeNumberProperty("bytes", backup.bytes());
-            json.writeNumberProperty("rows", backup.rows());
-            json.writeStringProperty("historyId", backup.historyId().toString());
-            json.writeNumberProperty("index", coverage.index());
-            json.writeStringProperty("digest", backup.digest());
-            Json.textOrNull(
-                    json, "store", coverage.store().map(Object::toString).orElse(""));
-            json.writeNumberProperty("entriesApplied", coverage.index() - coverage.storedIndex());
-            json.writeNumberProperty("entriesLeftOut", Math.max(0, coverage.lastLogIndex() - coverage.index()));
-            json.writeEndObject();
-        });
+        Json.print(
+                ns.out(),
+                new BackupJson(
+                        file.toString(),
+                        backup.bytes(),
+                        backup.rows(),
+                        backup.historyId(),
+                        coverage.index(),
+                        backup.digest(),
+                        coverage.store().map(Object::toString),
+                        coverage.index() - coverage.storedIndex(),
+                        Math.max(0, coverage.lastLogIndex() - coverage.index())));
     }
+
+    private record BackupJson(
+            String file,
+            long bytes,
+            long rows,
+            UUID historyId,
+            long index,
+            String digest,
+            Optional<String> store,
+            long entriesApplied,
+            long entriesLeftOut) {}
 
     /** Says which store the rows come from, and whether they include the log entries after that store's index. */
     static String describe(Coverage coverage) {

@@ -1,15 +1,14 @@
 package io.github.raftns.cli.command.inspect;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import io.github.raftns.cli.json.JsonValues;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.DirectorySummary;
 import io.github.raftns.rpc.offline.DirectorySummary.Identity;
 import io.github.raftns.rpc.offline.DirectorySummary.LogRange;
 import io.github.raftns.rpc.offline.DirectorySummary.Store;
-import io.github.raftns.rpc.offline.DirectorySummary.UnreadableStore;
 import io.github.raftns.rpc.offline.DirectorySummary.Vote;
 import io.github.raftns.rpc.offline.OfflineDirectory;
 import io.github.raftns.rpc.offline.OfflineDirectory.Coverage;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Prints what {@code ns inspect} shows without options.
@@ -50,7 +48,7 @@ record InspectSummary(
 
     void print(NsContext ns) {
         if (ns.json()) {
-            Json.print(ns.out(), this::write);
+            Json.print(ns.out(), report());
             return;
         }
         overview().printTo(ns.out());
@@ -112,61 +110,74 @@ record InspectSummary(
         return table;
     }
 
-    private void write(JsonGenerator json) {
+    private Report report() {
         Optional<Identity> identity = parts.identity();
         Optional<LogRange> log = parts.log().filter(range -> !range.isEmpty());
-        json.writeStartObject();
-        json.writeStringProperty("directory", path.toString());
-        json.writeStringProperty("condition", condition());
-        writeOrNull(json, "format", identity.map(Identity::format));
-        writeOrNull(json, "nodeId", identity.map(Identity::nodeId));
-        writeOrNull(json, "incarnation", identity.flatMap(Identity::incarnation).map(UUID::toString));
-        writeOrNull(json, "clusterId", identity.map(Identity::clusterId).map(UUID::toString));
-        writeOrNull(json, "historyId", identity.map(Identity::historyId).map(UUID::toString));
-        Json.texts(json, "ancestors", texts(identity.map(Identity::ancestors).orElse(List.of())));
-        writeOrNull(json, "term", parts.vote().map(Vote::term));
-        Json.textOrNull(json, "votedFor", parts.vote().map(Vote::votedFor).orElse(""));
-        writeOrNull(json, "firstLogIndex", log.map(LogRange::firstIndex));
-        writeOrNull(json, "lastLogIndex", log.map(LogRange::lastIndex));
-        json.writeArrayPropertyStart("stores");
-        for (Store store : parts.stores()) {
-            writeStore(json, store);
+        return new Report(
+                path.toString(),
+                condition(),
+                identity.map(Identity::format),
+                identity.map(Identity::nodeId),
+                identity.flatMap(Identity::incarnation),
+                identity.map(Identity::clusterId),
+                identity.map(Identity::historyId),
+                identity.map(Identity::ancestors).orElse(List.of()),
+                parts.vote().map(Vote::term),
+                parts.vote().map(Vote::votedFor).map(Json::orNull),
+                log.map(LogRange::firstIndex),
+                log.map(LogRange::lastIndex),
+                parts.stores().stream().map(StoreJson::new).toList(),
+                parts.unreadableStores().stream()
+                        .map(store -> new UnreadableJson(
+                                store.kind().toString(), store.path().toString()))
+                        .toList(),
+                coverage.flatMap(Coverage::store).map(Object::toString),
+                rows,
+                Json.texts(parts.formerContent()),
+                problems);
+    }
+
+    private record Report(
+            String directory,
+            String condition,
+            Optional<Integer> format,
+            Optional<String> nodeId,
+            Optional<UUID> incarnation,
+            Optional<UUID> clusterId,
+            Optional<UUID> historyId,
+            List<UUID> ancestors,
+            Optional<Long> term,
+            Optional<String> votedFor,
+            Optional<Long> firstLogIndex,
+            Optional<Long> lastLogIndex,
+            List<StoreJson> stores,
+            List<UnreadableJson> unreadableStores,
+            Optional<String> store,
+            Map<String, Long> rows,
+            @JsonProperty("setAside") List<String> formerContent,
+            List<String> problems) {}
+
+    private record StoreJson(
+            String name,
+            long index,
+            long term,
+            String digest,
+            boolean verified,
+            int featureLevel,
+            List<String> members,
+            String path) {
+        StoreJson(Store store) {
+            this(
+                    store.kind().toString(),
+                    store.index(),
+                    store.term(),
+                    store.digest(),
+                    store.verified(),
+                    store.featureLevel(),
+                    store.members(),
+                    store.path().toString());
         }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("unreadableStores");
-        for (UnreadableStore store : parts.unreadableStores()) {
-            json.writeStartObject();
-            json.writeStringProperty("name", store.kind().toString());
-            json.writeStringProperty("path", store.path().toString());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        writeOrNull(json, "store", coverage.flatMap(Coverage::store).map(Object::toString));
-        json.writeName("rows");
-        JsonValues.write(json, rows);
-        Json.texts(json, "setAside", texts(parts.formerContent()));
-        Json.texts(json, "problems", problems);
-        json.writeEndObject();
     }
 
-    private static void writeStore(JsonGenerator json, Store store) {
-        json.writeStartObject();
-        json.writeStringProperty("name", store.kind().toString());
-        json.writeNumberProperty("index", store.index());
-        json.writeNumberProperty("term", store.term());
-        json.writeStringProperty("digest", store.digest());
-        json.writeBooleanProperty("verified", store.verified());
-        json.writeNumberProperty("featureLevel", store.featureLevel());
-        Json.texts(json, "members", store.members());
-        json.writeStringProperty("path", store.path().toString());
-        json.writeEndObject();
-    }
-
-    private static void writeOrNull(JsonGenerator json, String name, Optional<?> value) {
-        JsonValues.write(json, name, value.orElse(null));
-    }
-
-    private static List<String> texts(List<?> values) {
-        return values.stream().map(Object::toString).toList();
-    }
+    private record UnreadableJson(String name, String path) {}
 }

@@ -1,5 +1,7 @@
 package io.github.raftns.cli.command.kv;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
@@ -12,14 +14,16 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns import-kv}, which imports the key-value configuration of a stock NameServer. */
 @Command(
@@ -69,7 +73,7 @@ public final class ImportKvCommand implements Callable<Integer> {
             }
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, address, plan, read));
+            Json.print(ns.out(), report(address, plan, read));
         } else {
             print(address, plan, read);
         }
@@ -130,31 +134,37 @@ public final class ImportKvCommand implements Callable<Integer> {
                 + (dryRun ? " (nothing was written; asked " : " (") + address + ")");
     }
 
-    private void write(JsonGenerator json, HostPort address, KvImport plan, KvFile read) {
-        json.writeStartObject();
-        json.writeStringProperty("file", file.toString());
-        json.writeStringProperty("node", address.toString());
-        json.writeBooleanProperty("dryRun", dryRun);
-        json.writeObjectPropertyStart("counts");
+    private Report report(HostPort address, KvImport plan, KvFile read) {
+        Map<String, Long> counts = new LinkedHashMap<>();
         for (KvImport.Outcome outcome : KvImport.Outcome.values()) {
-            json.writeNumberProperty(outcome.name().toLowerCase(Locale.ROOT), plan.count(outcome));
+            counts.put(outcome.name().toLowerCase(Locale.ROOT), plan.count(outcome));
         }
-        json.writeNumberProperty("without_value", read.nulls().size());
-        json.writeEndObject();
-        json.writeArrayPropertyStart("items");
-        for (KvImport.Item item : plan.items()) {
-            json.writeStartObject();
-            json.writeStringProperty("namespace", item.key().namespace().value());
-            json.writeStringProperty("key", item.key().key());
-            json.writeStringProperty("value", item.value().text());
-            json.writeStringProperty("here", item.here());
-            json.writeStringProperty("what", item.outcome().text(dryRun));
-            if (!item.problem().isEmpty()) {
-                json.writeStringProperty("problem", item.problem());
-            }
-            json.writeEndObject();
+        counts.put("without_value", (long) read.nulls().size());
+        return new Report(
+                file.toString(),
+                address.toString(),
+                dryRun,
+                counts,
+                plan.items().stream().map(item -> new ItemJson(item, dryRun)));
+    }
+
+    private record Report(String file, String node, boolean dryRun, Map<String, Long> counts, Stream<ItemJson> items) {}
+
+    private record ItemJson(
+            String namespace,
+            String key,
+            String value,
+            String here,
+            String what,
+            @JsonInclude(Include.NON_EMPTY) String problem) {
+        ItemJson(KvImport.Item item, boolean dryRun) {
+            this(
+                    item.key().namespace().value(),
+                    item.key().key(),
+                    item.value().text(),
+                    item.here(),
+                    item.outcome().text(dryRun),
+                    item.problem());
         }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 }

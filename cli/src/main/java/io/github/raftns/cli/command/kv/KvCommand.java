@@ -1,5 +1,7 @@
 package io.github.raftns.cli.command.kv;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -70,16 +72,13 @@ public final class KvCommand {
                 ns.print(line);
                 return;
             }
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                json.writeStringProperty("namespace", namespace.value());
-                json.writeStringProperty("key", key);
-                json.writeStringProperty("value", value);
-                if (written.isPresent()) {
-                    json.writeNumberProperty("index", written.get().index().value());
-                }
-                json.writeEndObject();
-            });
+            Json.print(
+                    ns.out(),
+                    new ItemJson(
+                            namespace.value(),
+                            key,
+                            value,
+                            written.map(stamp -> stamp.index().value())));
         }
 
         @Override
@@ -87,6 +86,12 @@ public final class KvCommand {
             return "key '" + key + "' in namespace '" + namespace + "'";
         }
     }
+
+    private record ItemJson(
+            String namespace,
+            String key,
+            String value,
+            @JsonInclude(Include.NON_ABSENT) Optional<Long> index) {}
 
     /** Validates a key. {@link KvKey} needs a namespace for that, so an arbitrary one is used. */
     static final class KeyConverter implements ITypeConverter<String> {
@@ -238,13 +243,7 @@ public final class KvCommand {
 
         private static void print(NsContext ns, Map<String, String> items) {
             if (ns.json()) {
-                Json.print(ns.out(), json -> {
-                    json.writeStartObject();
-                    for (Map.Entry<String, String> item : items.entrySet()) {
-                        json.writeStringProperty(item.getKey(), item.getValue());
-                    }
-                    json.writeEndObject();
-                });
+                Json.print(ns.out(), items);
             } else {
                 Table table = new Table("KEY", "VALUE");
                 items.forEach((key, value) -> table.row(key, value));

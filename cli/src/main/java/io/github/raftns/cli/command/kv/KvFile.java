@@ -2,14 +2,13 @@ package io.github.raftns.cli.command.kv;
 
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.TextFile;
-import io.github.raftns.cli.json.LenientJson;
-import io.github.raftns.rpc.codec.JsonProblem;
+import io.github.raftns.cli.node.JsonReplies;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -48,13 +47,13 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     /** @throws CliFailure if the file is invalid; the message says what is wrong, where, and what was expected */
     static KvFile read(Path file) throws CliFailure {
         FileText text = TextFile.decode(bytes(file), file.toString());
-        try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
+        try (JsonParser json = JsonRecords.MAPPER.createParser(text.text())) {
             return new Reading(json, file).file().requireCertain(text, file);
         } catch (UnexpectedEndOfInputException end) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
         } catch (JacksonException wrong) {
-            throw new CliFailure(file + ": " + JsonProblem.of(wrong) + "; expected: " + FORM + olderCopy(file));
+            throw new CliFailure(file + ": " + JsonReplies.problem(wrong) + "; expected: " + FORM + olderCopy(file));
         }
     }
 
@@ -107,7 +106,10 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         return "line " + location.getLineNr() + ", column " + location.getColumnNr();
     }
 
-    /** Parses the document in one pass. */
+    /**
+     * Checks each item as the parser reaches it. A record could not give the documented line and column of an invalid
+     * item, and the largest file that is accepted would not fit the heap of {@code ns} as maps of short items.
+     */
     private static final class Reading {
         private final JsonParser json;
         private final Path file;

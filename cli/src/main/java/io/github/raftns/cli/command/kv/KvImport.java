@@ -6,7 +6,6 @@ import io.github.raftns.cli.command.compare.Facts;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
@@ -170,7 +169,7 @@ final class KvImport {
             return Facts.ofKvTable(answer.value().get());
         } catch (IOException unreadable) {
             throw new CliFailure(address + ": its answer about namespace '" + namespace + "' cannot be read: "
-                    + JsonProblem.of(unreadable));
+                    + unreadable.getMessage());
         }
     }
 }

@@ -116,17 +116,26 @@ public final class BackupCommand implements Callable<Integer> {
                     + backup.getHistoryId() + ", from " + node);
             return;
         }
-        Json.print(ns.out(), json -> {
-            json.writeStartObject();
-            json.writeStringProperty("file", file.toString());
-            json.writeNumberProperty("bytes", backup.getBytes());
-            json.writeNumberProperty("rows", backup.getRows());
-            json.writeStringProperty("historyId", backup.getHistoryId());
-            json.writeNumberProperty("index", backup.getIndex());
-            json.writeStringProperty("digest", backup.getDigest());
-            json.writeStringProperty("address", node.toString());
-            json.writeBooleanProperty("stale", stale);
-            json.writeEndObject();
-        });
+        Json.print(
+                ns.out(),
+                new Report(
+                        file.toString(),
+                        backup.getBytes(),
+                        backup.getRows(),
+                        backup.getHistoryId(),
+                        backup.getIndex(),
+                        backup.getDigest(),
+                        node.toString(),
+                        stale));
     }
+
+    private record Report(
+            String file,
+            long bytes,
+            long rows,
+            String historyId,
+            long index,
+            String digest,
+            String address,
+            boolean stale) {}
 }

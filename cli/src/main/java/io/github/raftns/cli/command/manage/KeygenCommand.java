@@ -10,6 +10,7 @@ import io.github.raftns.rpc.tls.TlsFault;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -53,11 +54,7 @@ public final class KeygenCommand implements Callable<Integer> {
             throw new CliFailure(failed.getMessage());
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                json.writeStringProperty("file", file.toString());
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), Map.of("file", file.toString()));
         } else {
             ns.print("Wrote " + file + ". Put it beside each node's file as " + ClusterKey.FILE_NAME
                     + ", readable only by the node's user.");

@@ -1,6 +1,7 @@
 package io.github.raftns.cli.command.manage;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.rpc.wire.AddMember;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -9,6 +10,7 @@ import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.MemberSummary;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -64,13 +66,7 @@ final class MemberAddCommand implements Callable<Integer> {
     private void print(NsContext ns, AdminReply reply) {
         Map<String, String> settings = settings(reply.getCluster());
         if (ns.json()) {
-            Summaries.printJson(ns, reply, json -> {
-                json.writeObjectPropertyStart("settings");
-                for (Map.Entry<String, String> setting : settings.entrySet()) {
-                    json.writeStringProperty(setting.getKey(), setting.getValue());
-                }
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), new Report(reply.getMessage(), settings, Summaries.cluster(reply)));
             return;
         }
         Summaries.printDone(ns, reply);
@@ -89,6 +85,8 @@ final class MemberAddCommand implements Callable<Integer> {
             ns.print("Also add the node to raft.peers in the other nodes' files. They need no restart for that.");
         }
     }
+
+    private record Report(String message, Map<String, String> settings, Optional<Summaries.ClusterJson> cluster) {}
 
     private Map<String, String> settings(ClusterSummary cluster) {
         Map<String, String> settings = new LinkedHashMap<>();

@@ -31,7 +31,7 @@ final class MemberListCommand implements Callable<Integer> {
             cluster = caller.members();
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> Summaries.write(json, cluster));
+            Json.print(ns.out(), new Summaries.ClusterJson(cluster));
         } else {
             Summaries.print(ns, cluster);
         }

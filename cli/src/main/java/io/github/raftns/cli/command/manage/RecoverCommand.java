@@ -13,6 +13,7 @@ import io.github.raftns.rpc.wire.RecoverCluster;
 import io.github.raftns.rpc.wire.RecoveryPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns recover}, which plans or carries out the recovery of a cluster that has lost its majority. */
 @Command(
@@ -79,7 +79,8 @@ public final class RecoverCommand implements Callable<Integer> {
         if (confirm != null || !reply.hasPlan()) {
             Summaries.printDone(ns, reply);
         } else if (ns.json()) {
-            Summaries.printJson(ns, reply, json -> write(json, reply.getPlan()));
+            PlanJson plan = new PlanJson(reply.getPlan(), command(reply.getPlan()));
+            Json.print(ns.out(), new Report(reply.getMessage(), plan, Summaries.cluster(reply)));
         } else {
             print(ns, reply);
         }
@@ -105,16 +106,26 @@ public final class RecoverCommand implements Callable<Integer> {
         ns.print(command(plan));
     }
 
-    private void write(JsonGenerator json, RecoveryPlan plan) {
-        json.writeObjectPropertyStart("plan");
-        json.writeStringProperty("historyId", plan.getHistoryId());
-        json.writeStringProperty("source", plan.getSourceId());
-        json.writeNumberProperty("lastLogTerm", plan.getLastLogTerm());
-        json.writeNumberProperty("lastLogIndex", plan.getLastLogIndex());
-        Json.texts(json, "silentVoters", plan.getSilentVotersList());
-        Json.texts(json, "mayBeLost", plan.getMayBeLostList());
-        json.writeStringProperty("command", command(plan));
-        json.writeEndObject();
+    private record Report(String message, PlanJson plan, Optional<Summaries.ClusterJson> cluster) {}
+
+    private record PlanJson(
+            String historyId,
+            String source,
+            long lastLogTerm,
+            long lastLogIndex,
+            List<String> silentVoters,
+            List<String> mayBeLost,
+            String command) {
+        PlanJson(RecoveryPlan plan, String command) {
+            this(
+                    plan.getHistoryId(),
+                    plan.getSourceId(),
+                    plan.getLastLogTerm(),
+                    plan.getLastLogIndex(),
+                    plan.getSilentVotersList(),
+                    plan.getMayBeLostList(),
+                    command);
+        }
     }
 
     private String command(RecoveryPlan plan) {

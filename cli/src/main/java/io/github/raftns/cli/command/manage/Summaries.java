@@ -9,7 +9,7 @@ import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.MemberSummary;
 import java.util.Comparator;
 import java.util.List;
-import tools.jackson.core.JsonGenerator;
+import java.util.Optional;
 
 /** Prints the summary of the cluster that comes with the reply to an administration command. */
 final class Summaries {
@@ -25,26 +25,17 @@ final class Summaries {
     /** Prints the reply to a command that is done: its message, or with {@code --json} the message and the cluster. */
     static void printDone(NsContext ns, AdminReply reply) {
         if (ns.json()) {
-            printJson(ns, reply, json -> {});
+            Json.print(ns.out(), new Report(reply.getMessage(), cluster(reply)));
         } else {
             ns.print(reply.getMessage().isEmpty() ? "done" : reply.getMessage());
         }
     }
 
-    /** Prints one object with the reply's message, the given further fields, and the cluster if the reply has it. */
-    static void printJson(NsContext ns, AdminReply reply, Json.Writing fields) {
-        Json.print(ns.out(), json -> {
-            json.writeStartObject();
-            json.writeStringProperty("message", reply.getMessage());
-            fields.to(json);
-            json.writeName("cluster");
-            if (reply.hasCluster()) {
-                write(json, reply.getCluster());
-            } else {
-                json.writeNull();
-            }
-            json.writeEndObject();
-        });
+    private record Report(String message, Optional<ClusterJson> cluster) {}
+
+    /** Returns the cluster for {@code --json}, if the reply has it. */
+    static Optional<ClusterJson> cluster(AdminReply reply) {
+        return reply.hasCluster() ? Optional.of(new ClusterJson(reply.getCluster())) : Optional.empty();
     }
 
     static void print(NsContext ns, ClusterSummary cluster) {
@@ -73,33 +64,54 @@ final class Summaries {
                         : String.valueOf(cluster.getFailuresTolerated())));
     }
 
-    static void write(JsonGenerator json, ClusterSummary cluster) {
-        json.writeStartObject();
-        json.writeStringProperty("clusterId", cluster.getClusterId());
-        Json.textOrNull(json, "historyId", cluster.getHistoryId());
-        Json.textOrNull(json, "leader", cluster.getLeaderId());
-        json.writeNumberProperty("failuresTolerated", cluster.getFailuresTolerated());
-        json.writeNumberProperty("featureLevel", cluster.getFeatureLevel());
-        json.writeArrayPropertyStart("members");
-        for (MemberSummary member : members(cluster)) {
-            json.writeStartObject();
-            json.writeStringProperty("node", member.getNodeId());
-            json.writeStringProperty("address", member.getRemotingAddress());
-            json.writeStringProperty("raftAddress", member.getRaftAddress());
-            json.writeStringProperty("wantedRole", member.getWantedRole());
-            Json.textOrNull(json, "heldRole", member.getHeldRole());
-            json.writeStringProperty("state", member.getState());
-            Json.textOrNull(json, "incarnation", member.getIncarnation());
-            Json.textOrNull(json, "version", member.getVersion());
-            json.writeNumberProperty("supportedFeatureLevel", member.getSupportedFeatureLevel());
-            json.writeNumberProperty("lastLogTerm", member.getLastLogTerm());
-            json.writeNumberProperty("lastLogIndex", member.getLastLogIndex());
-            json.writeNumberProperty("lag", member.getLag());
-            Json.textOrNull(json, "detail", member.getDetail());
-            json.writeEndObject();
+    record ClusterJson(
+            String clusterId,
+            String historyId,
+            String leader,
+            int failuresTolerated,
+            int featureLevel,
+            List<MemberJson> members) {
+        ClusterJson(ClusterSummary cluster) {
+            this(
+                    cluster.getClusterId(),
+                    Json.orNull(cluster.getHistoryId()),
+                    Json.orNull(cluster.getLeaderId()),
+                    cluster.getFailuresTolerated(),
+                    cluster.getFeatureLevel(),
+                    Summaries.members(cluster).stream().map(MemberJson::new).toList());
         }
-        json.writeEndArray();
-        json.writeEndObject();
+    }
+
+    record MemberJson(
+            String node,
+            String address,
+            String raftAddress,
+            String wantedRole,
+            String heldRole,
+            String state,
+            String incarnation,
+            String version,
+            int supportedFeatureLevel,
+            long lastLogTerm,
+            long lastLogIndex,
+            long lag,
+            String detail) {
+        MemberJson(MemberSummary member) {
+            this(
+                    member.getNodeId(),
+                    member.getRemotingAddress(),
+                    member.getRaftAddress(),
+                    member.getWantedRole(),
+                    Json.orNull(member.getHeldRole()),
+                    member.getState(),
+                    Json.orNull(member.getIncarnation()),
+                    Json.orNull(member.getVersion()),
+                    member.getSupportedFeatureLevel(),
+                    member.getLastLogTerm(),
+                    member.getLastLogIndex(),
+                    member.getLag(),
+                    Json.orNull(member.getDetail()));
+        }
     }
 
     private static String role(MemberSummary member) {

@@ -6,10 +6,10 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.MemberSummary;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns upgrade status}, which shows the feature level and what each member supports. */
 @Command(
@@ -31,7 +31,15 @@ final class UpgradeStatusCommand implements Callable<Integer> {
             cluster = caller.members();
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, cluster));
+            Json.print(
+                    ns.out(),
+                    new Report(
+                            cluster.getFeatureLevel(),
+                            cluster.getSupportedFeatureLevel(),
+                            due(cluster),
+                            Summaries.members(cluster).stream()
+                                    .map(MemberJson::new)
+                                    .toList()));
             return 0;
         }
         Table table = new Table("NODE", "RELEASE", "SUPPORTED LEVEL", "STATE");
@@ -68,21 +76,15 @@ final class UpgradeStatusCommand implements Callable<Integer> {
                 : "finalizing is not due: no member supports a higher level";
     }
 
-    private static void write(JsonGenerator json, ClusterSummary cluster) {
-        json.writeStartObject();
-        json.writeNumberProperty("featureLevel", cluster.getFeatureLevel());
-        json.writeNumberProperty("supportedFeatureLevel", cluster.getSupportedFeatureLevel());
-        json.writeBooleanProperty("finalizeDue", due(cluster));
-        json.writeArrayPropertyStart("members");
-        for (MemberSummary member : Summaries.members(cluster)) {
-            json.writeStartObject();
-            json.writeStringProperty("node", member.getNodeId());
-            Json.textOrNull(json, "version", member.getVersion());
-            json.writeNumberProperty("supportedFeatureLevel", member.getSupportedFeatureLevel());
-            json.writeStringProperty("state", member.getState());
-            json.writeEndObject();
+    private record Report(int featureLevel, int supportedFeatureLevel, boolean finalizeDue, List<MemberJson> members) {}
+
+    private record MemberJson(String node, String version, int supportedFeatureLevel, String state) {
+        MemberJson(MemberSummary member) {
+            this(
+                    member.getNodeId(),
+                    Json.orNull(member.getVersion()),
+                    member.getSupportedFeatureLevel(),
+                    member.getState());
         }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 }

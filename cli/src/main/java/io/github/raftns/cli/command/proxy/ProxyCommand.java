@@ -76,16 +76,11 @@ public final class ProxyCommand implements Callable<Integer> {
         return 0;
     }
 
+    private record Report(List<String> listen, String cluster, boolean answered) {}
+
     private void announce(String cluster, boolean answered) {
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartObject();
-                Json.texts(
-                        json, "listen", listen.stream().map(HostPort::toString).toList());
-                json.writeStringProperty("cluster", cluster);
-                json.writeBooleanProperty("answered", answered);
-                json.writeEndObject();
-            });
+            Json.print(ns.out(), new Report(Json.texts(listen), cluster, answered));
         } else {
             ns.print("proxy on " + joined(listen) + " for the cluster at " + cluster
                     + (answered ? "" : ", where nobody answers yet"));

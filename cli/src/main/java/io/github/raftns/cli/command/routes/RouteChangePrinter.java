@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.routes;
 
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
@@ -63,17 +64,17 @@ final class RouteChangePrinter implements RouteListener {
 
     /** {@code before} or {@code after} is null if the topic had or has no route. */
     private void printJson(long now, long index, String topic, EncodedBody before, EncodedBody after) {
-        Json.print(ns.out(), json -> {
-            json.writeStartObject();
-            json.writeNumberProperty("timeMillis", now);
-            json.writeNumberProperty("index", index);
-            json.writeStringProperty("topic", topic);
-            json.writeStringProperty("change", change(before, after));
-            json.writeName("route");
-            json.writeRawValue(after == null ? "null" : Json.text(after));
-            json.writeEndObject();
-        });
+        Json.print(
+                ns.out(),
+                new ChangeJson(now, index, topic, change(before, after), after == null ? null : Json.text(after)));
     }
+
+    private record ChangeJson(
+            long timeMillis,
+            long index,
+            String topic,
+            String change,
+            @JsonRawValue String route) {}
 
     private void printRows(String time, String topic, EncodedBody before, EncodedBody after) {
         Map<String, String> was = brokers(before);

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.routes;
 
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -43,7 +44,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns route}, which shows a topic's route. */
 @Command(
@@ -140,7 +140,12 @@ public final class RouteCommand implements Callable<Integer> {
             throw NodeFailure.ofRead(failures);
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, groups, silent));
+            List<AnswerJson> distinct = groups.entrySet().stream()
+                    .map(group -> new AnswerJson(
+                            Json.texts(group.getValue()),
+                            group.getKey().map(Json::text).orElse(null)))
+                    .toList();
+            Json.print(ns.out(), new Report(groups.size() == 1 && silent.isEmpty(), distinct, silent));
         } else {
             print(groups);
             printOrderMarks(marks);
@@ -225,32 +230,8 @@ public final class RouteCommand implements Callable<Integer> {
         table.printTo(ns.out());
     }
 
-    private static void write(
-            JsonGenerator json, Map<Optional<EncodedBody>, List<HostPort>> groups, List<String> silent) {
-        json.writeStartObject();
-        json.writeBooleanProperty("identical", groups.size() == 1 && silent.isEmpty());
-        json.writeArrayPropertyStart("answers");
-        for (Map.Entry<Optional<EncodedBody>, List<HostPort>> group : groups.entrySet()) {
-            json.writeStartObject();
-            json.writeArrayPropertyStart("addresses");
-            for (HostPort address : group.getValue()) {
-                json.writeString(address.toString());
-            }
-            json.writeEndArray();
-            json.writeName("route");
-            if (group.getKey().isEmpty()) {
-                json.writeNull();
-            } else {
-                json.writeRawValue(Json.text(group.getKey().get()));
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("problems");
-        for (String problem : silent) {
-            json.writeString(problem);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-    }
+    private record Report(boolean identical, List<AnswerJson> answers, List<String> problems) {}
+
+    private record AnswerJson(
+            List<String> addresses, @JsonRawValue String route) {}
 }

@@ -13,7 +13,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.Timeouts;
-import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
@@ -22,12 +22,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns status}, which shows the status of every node. */
 @Command(
@@ -128,7 +128,13 @@ public final class StatusCommand implements Callable<Integer> {
         Losses losses = LossReport.read(ns, nodes, clusterStatus);
         ControllerPorts ports = new ControllerPorts(clusterStatus);
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, clusterStatus, losses));
+            Json.print(
+                    ns.out(),
+                    Stream.concat(
+                                    clusterStatus.present().stream()
+                                            .map(node -> new PresentJson(node, node.status(), losses)),
+                                    clusterStatus.absent().stream().map(AbsentJson::new))
+                            .toList());
         } else {
             print(clusterStatus, ports.isOnAnywhere());
         }
@@ -225,60 +231,73 @@ public final class StatusCommand implements Callable<Integer> {
         return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
     }
 
-    private static void write(JsonGenerator json, ClusterStatus clusterStatus, Losses losses) {
-        json.writeStartArray();
-        for (ClusterStatus.Present node : clusterStatus.present()) {
-            NodeStatus status = node.status();
-            json.writeStartObject();
-            json.writeStringProperty("node", node.id());
-            json.writeStringProperty("address", node.address().toString());
-            json.writeBooleanProperty("reachable", true);
-            json.writeStringProperty("clusterId", node.clusterId());
-            json.writeStringProperty("historyId", node.historyId());
-            json.writeNumberProperty("processId", status.getProcessId());
-            json.writeStringProperty("version", status.getVersion());
-            json.writeStringProperty("role", status.getRole());
-            json.writeNumberProperty("term", status.getTerm());
-            if (status.getLeaderId().isEmpty()) {
-                json.writeNullProperty("leader");
-            } else {
-                json.writeStringProperty("leader", status.getLeaderId());
-            }
-            json.writeNumberProperty("appliedIndex", status.getAppliedIndex());
-            json.writeStringProperty("digest", status.getDigest());
-            json.writeNumberProperty("leaderAgeMillis", status.getLeaderAgeMillis());
-            json.writeNumberProperty("brokers", status.getBrokers());
-            json.writeNumberProperty("topics", status.getTopics());
-            json.writeBooleanProperty("voter", node.voter());
-            Json.texts(json, "troubles", status.getTroublesList());
-            Json.texts(json, "warnings", status.getWarningsList());
-            json.writeNumberProperty("fencedBrokers", status.getFencedBrokers());
-            json.writeStringProperty("accessMode", accessMode(status));
-            Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
-            json.writeStringProperty("raftTlsMode", raftTlsMode(status));
-            json.writeNumberProperty("controllerPort", status.getControllerPort());
-            Json.texts(json, "groupProblems", status.getGroupProblemsList());
-            Json.texts(json, "groupWarnings", status.getGroupWarningsList());
-            json.writeNumberProperty("outerPort", status.getOuterPort());
-            Json.texts(json, "addressWarnings", status.getAddressWarningsList());
-            Json.messages(json, "nameConflicts", status.getNameConflictsList());
-            json.writeName("losses");
-            MessageJson.write(json, losses);
-            json.writeEndObject();
+    private record PresentJson(
+            String node,
+            String address,
+            boolean reachable,
+            String clusterId,
+            String historyId,
+            long processId,
+            String version,
+            String role,
+            long term,
+            String leader,
+            long appliedIndex,
+            String digest,
+            long leaderAgeMillis,
+            int brokers,
+            int topics,
+            boolean voter,
+            List<String> troubles,
+            List<String> warnings,
+            int fencedBrokers,
+            String accessMode,
+            String accessPolicyDigest,
+            String raftTlsMode,
+            int controllerPort,
+            List<String> groupProblems,
+            List<String> groupWarnings,
+            int outerPort,
+            List<String> addressWarnings,
+            List<Finding> nameConflicts,
+            Losses losses) {
+        PresentJson(ClusterStatus.Present node, NodeStatus status, Losses losses) {
+            this(
+                    node.id(),
+                    node.address().toString(),
+                    true,
+                    node.clusterId(),
+                    node.historyId(),
+                    status.getProcessId(),
+                    status.getVersion(),
+                    status.getRole(),
+                    status.getTerm(),
+                    Json.orNull(status.getLeaderId()),
+                    status.getAppliedIndex(),
+                    status.getDigest(),
+                    status.getLeaderAgeMillis(),
+                    status.getBrokers(),
+                    status.getTopics(),
+                    node.voter(),
+                    status.getTroublesList(),
+                    status.getWarningsList(),
+                    status.getFencedBrokers(),
+                    StatusCommand.accessMode(status),
+                    Json.orNull(status.getAccessPolicyDigest()),
+                    StatusCommand.raftTlsMode(status),
+                    status.getControllerPort(),
+                    status.getGroupProblemsList(),
+                    status.getGroupWarningsList(),
+                    status.getOuterPort(),
+                    status.getAddressWarningsList(),
+                    status.getNameConflictsList(),
+                    losses);
         }
-        for (ClusterStatus.Absent node : clusterStatus.absent()) {
-            json.writeStartObject();
-            if (node.id().isEmpty()) {
-                json.writeNullProperty("node");
-            } else {
-                json.writeStringProperty("node", node.id());
-            }
-            json.writeStringProperty("address", node.address());
-            json.writeBooleanProperty("reachable", false);
-            json.writeBooleanProperty("refused", node.failure().refused());
-            json.writeStringProperty("problem", node.problem());
-            json.writeEndObject();
+    }
+
+    private record AbsentJson(String node, String address, boolean reachable, boolean refused, String problem) {
+        AbsentJson(ClusterStatus.Absent node) {
+            this(Json.orNull(node.id()), node.address(), false, node.failure().refused(), node.problem());
         }
-        json.writeEndArray();
     }
 }

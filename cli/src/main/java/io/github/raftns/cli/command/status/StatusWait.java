@@ -6,8 +6,8 @@ import io.github.raftns.cli.command.HttpFallback;
 import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.json.LenientJson;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.JsonReplies;
 import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -131,16 +131,16 @@ public final class StatusWait {
         return Optional.empty();
     }
 
+    private record Readiness(String why) {}
+
     private Optional<String> whyNotReady(HostPort address) {
         try {
             WebClient.Reply reply = nodes.http().readiness(address);
             if (reply.isOk()) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    LenientJson.object(reply.body().toByteArray()).get("why") instanceof String why
-                            ? why
-                            : "/readyz answers " + reply.status());
+            String why = JsonReplies.read(reply.body(), Readiness.class).why();
+            return Optional.of(why == null ? "/readyz answers " + reply.status() : why);
         } catch (CallFailed failed) {
             return Optional.of("its HTTP port does not answer: " + failed.getMessage());
         } catch (IOException notJson) {

@@ -17,8 +17,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.jackson.core.JsonGenerator;
+import java.util.stream.Stream;
 
 /** Prints what {@code ns topics check} finds. It checks one master at a time, since there may be a million rows. */
 final class CheckPrinter {
@@ -62,7 +63,7 @@ final class CheckPrinter {
                     + settings.unasked().get(settings.unasked().firstKey()));
         }
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, warnings));
+            Json.print(ns.out(), report(warnings));
             return;
         }
         warnings.forEach(warning -> ns.note("warning: " + warning));
@@ -182,40 +183,40 @@ final class CheckPrinter {
         return missing.unfinished() ? "unfinished" : "missing";
     }
 
-    private void write(JsonGenerator json, List<String> warnings) {
-        json.writeStartObject();
-        json.writeArrayPropertyStart("missing");
-        for (RouteGroup master : masters) {
-            for (Missing each : check(master)) {
-                json.writeStartObject();
-                json.writeStringProperty("cluster", master.cluster().value());
-                json.writeStringProperty("broker", master.name().value());
-                json.writeStringProperty("topic", each.topic().value());
-                json.writeStringProperty("state", state(each));
-                json.writeStringProperty(
-                        "source", each.source().map(BrokerName::value).orElse(null));
-                json.writeEndObject();
-            }
+    private Report report(List<String> warnings) {
+        return new Report(
+                masters.stream().flatMap(master -> check(master).stream().map(each -> new MissingJson(master, each))),
+                () -> commands().iterator(),
+                settings.differences().stream().flatMap(SettingJson::forEachValue),
+                warnings);
+    }
+
+    /** @param commands computed when they are printed, because printing {@code missing} is what finds them */
+    private record Report(
+            Stream<MissingJson> missing,
+            Iterable<String> commands,
+            Stream<SettingJson> settings,
+            List<String> warnings) {}
+
+    private record MissingJson(String cluster, String broker, String topic, String state, Optional<String> source) {
+        MissingJson(RouteGroup master, Missing each) {
+            this(
+                    master.cluster().value(),
+                    master.name().value(),
+                    each.topic().value(),
+                    CheckPrinter.state(each),
+                    each.source().map(BrokerName::value));
         }
-        json.writeEndArray();
-        Json.texts(json, "commands", commands());
-        json.writeArrayPropertyStart("settings");
-        for (SettingsComparison.UnequalSetting difference : settings.differences()) {
-            for (Map.Entry<String, List<BrokerName>> value :
-                    difference.masters().entrySet()) {
-                json.writeStartObject();
-                json.writeStringProperty("cluster", difference.cluster().value());
-                json.writeStringProperty("key", difference.setting().toString());
-                json.writeStringProperty("value", value.getKey());
-                Json.texts(
-                        json,
-                        "brokers",
-                        value.getValue().stream().map(BrokerName::value).toList());
-                json.writeEndObject();
-            }
+    }
+
+    private record SettingJson(String cluster, String key, String value, List<String> brokers) {
+        static Stream<SettingJson> forEachValue(SettingsComparison.UnequalSetting unequal) {
+            return unequal.masters().entrySet().stream()
+                    .map(value -> new SettingJson(
+                            unequal.cluster().value(),
+                            unequal.setting().toString(),
+                            value.getKey(),
+                            Json.texts(value.getValue())));
         }
-        json.writeEndArray();
-        Json.texts(json, "warnings", warnings);
-        json.writeEndObject();
     }
 }

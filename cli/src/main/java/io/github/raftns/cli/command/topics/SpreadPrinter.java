@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /** Prints the plans and the results of {@code ns topics spread}. With {@code --json}, each target is one document. */
 record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans, Duration consumerWait) {
@@ -143,7 +142,7 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
                 continue;
             }
             if (ns.json()) {
-                Json.print(ns.out(), json -> write(json, plan, result, left));
+                Json.print(ns.out(), report(plan, result, left));
             } else if (plan.changesNothing()) {
                 ns.print("There is nothing to copy from " + request.source() + " to " + plan.target() + ".");
             } else {
@@ -204,45 +203,54 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
                 + (result.left().isEmpty() ? "." : ", but not all:");
     }
 
-    private void write(JsonGenerator json, SpreadPlan plan, Optional<SpreadResult> result, List<String> left) {
-        json.writeStartObject();
-        json.writeStringProperty("from", request.source().value());
-        json.writeStringProperty("to", plan.target().value());
-        json.writeBooleanProperty("applied", result.isPresent());
-        json.writeArrayPropertyStart("topics");
-        for (SpreadPlan.Entry entry : plan.topics()) {
-            json.writeStartObject();
-            json.writeStringProperty("topic", entry.topic().value());
-            json.writeStringProperty("action", code(entry.action()));
-            json.writeStringProperty(
-                    "cause", entry.reason().map(reason -> code(reason.cause())).orElse(null));
-            json.writeStringProperty(
-                    "reason", entry.reason().map(SpreadPlan.Reason::text).orElse(null));
-            json.writeNumberProperty("queues", entry.queues());
-            Json.texts(json, "groups", entry.groups());
-            json.writeStringProperty(
-                    "outcome",
-                    result.map(done -> done.outcomes().get(entry.topic()))
-                            .map(SpreadPrinter::code)
-                            .orElse(null));
-            json.writeEndObject();
+    private Report report(SpreadPlan plan, Optional<SpreadResult> result, List<String> left) {
+        return new Report(
+                request.source().value(),
+                plan.target().value(),
+                result.isPresent(),
+                plan.topics().stream().map(entry -> new TopicJson(entry, result)),
+                plan.groups(),
+                plan.overwrittenGroups(),
+                plan.offsets().stream().map(OffsetsJson::new),
+                warningsOf(plan),
+                left);
+    }
+
+    private record Report(
+            String from,
+            String to,
+            boolean applied,
+            Stream<TopicJson> topics,
+            List<String> groups,
+            List<String> overwrittenGroups,
+            Stream<OffsetsJson> offsets,
+            List<String> warnings,
+            List<String> problems) {}
+
+    private record TopicJson(
+            String topic,
+            String action,
+            Optional<String> cause,
+            Optional<String> reason,
+            int queues,
+            List<String> groups,
+            Optional<String> outcome) {
+        TopicJson(SpreadPlan.Entry entry, Optional<SpreadResult> result) {
+            this(
+                    entry.topic().value(),
+                    code(entry.action()),
+                    entry.reason().map(why -> code(why.cause())),
+                    entry.reason().map(SpreadPlan.Reason::text),
+                    entry.queues(),
+                    entry.groups(),
+                    result.map(done -> done.outcomes().get(entry.topic())).map(SpreadPrinter::code));
         }
-        json.writeEndArray();
-        Json.texts(json, "groups", plan.groups());
-        Json.texts(json, "overwrittenGroups", plan.overwrittenGroups());
-        json.writeArrayPropertyStart("offsets");
-        for (SpreadPlan.FirstOffsets first : plan.offsets()) {
-            json.writeStartObject();
-            json.writeStringProperty("topic", first.topic().value());
-            json.writeStringProperty("group", first.group());
-            json.writeNumberProperty("queues", first.byQueue().size());
-            json.writeNumberProperty("messages", first.messages());
-            json.writeEndObject();
+    }
+
+    private record OffsetsJson(String topic, String group, int queues, long messages) {
+        OffsetsJson(SpreadPlan.FirstOffsets first) {
+            this(first.topic().value(), first.group(), first.byQueue().size(), first.messages());
         }
-        json.writeEndArray();
-        Json.texts(json, "warnings", warningsOf(plan));
-        Json.texts(json, "problems", left);
-        json.writeEndObject();
     }
 
     private static String code(Enum<?> value) {

@@ -13,7 +13,8 @@ import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.DeliverySetting;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.TopicSelection;
-import io.github.raftns.rpc.codec.JsonProblem;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.TopicListBody;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,11 +31,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /** Implements {@code ns topics}, which lists all topics, and holds what its subcommands share. */
 @Command(
@@ -155,25 +150,10 @@ public final class TopicsCommand implements Callable<Integer> {
             return 0;
         }
         try {
-            read(answer.value()).forEach(ns::print);
-        } catch (JacksonException unreadable) {
-            throw new CliFailure(answer.address() + ": its answer is not a topic list: " + JsonProblem.of(unreadable));
+            TopicListBody.decode(answer.value()).forEach(topic -> ns.print(topic.value()));
+        } catch (BodyException unreadable) {
+            throw new CliFailure(answer.address() + ": its answer cannot be read: " + unreadable.getMessage());
         }
         return 0;
-    }
-
-    private static SortedSet<String> read(EncodedBody body) {
-        SortedSet<String> topics = new TreeSet<>();
-        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), body.toByteArray())) {
-            while (json.nextToken() != null) {
-                boolean inList = json.streamReadContext().inArray()
-                        && "topicList"
-                                .equals(json.streamReadContext().getParent().currentName());
-                if (inList && json.currentToken() == JsonToken.VALUE_STRING) {
-                    topics.add(json.getString());
-                }
-            }
-        }
-        return topics;
     }
 }

@@ -1,5 +1,7 @@
 package io.github.raftns.cli.command.topics;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
@@ -131,18 +133,16 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
                 .forEach(pattern -> ns.note("warning: another pattern in the list still matches '" + pattern + "'"));
     }
 
+    private record PatternJson(
+            String pattern, @JsonInclude(Include.NON_ABSENT) Optional<Long> topics) {}
+
     private static void print(NsContext ns, Set<String> patterns, Optional<Set<TopicName>> topics) {
         if (ns.json()) {
-            Json.print(ns.out(), json -> {
-                json.writeStartArray();
-                for (String pattern : patterns) {
-                    json.writeStartObject();
-                    json.writeStringProperty("pattern", pattern);
-                    topics.ifPresent(all -> json.writeNumberProperty("topics", matches(pattern, all)));
-                    json.writeEndObject();
-                }
-                json.writeEndArray();
-            });
+            Json.print(
+                    ns.out(),
+                    patterns.stream()
+                            .map(pattern -> new PatternJson(pattern, topics.map(all -> matches(pattern, all))))
+                            .toList());
         } else if (patterns.isEmpty()) {
             ns.print("No topic is named as unordered, so a hung master stays writable in every route.");
         } else {

@@ -1,19 +1,21 @@
 package io.github.raftns.cli.command.verify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.rpc.wire.RecountReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JsonGenerator;
 
 /** Implements {@code ns verify}, which checks that all nodes hold the same state. */
 @Command(
@@ -47,8 +49,15 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         List<String> problems = problems(common, recounted);
         if (ns.json()) {
-            DeepComparison comparison = recounted;
-            Json.print(ns.out(), json -> write(json, common, comparison, problems));
+            Json.print(
+                    ns.out(),
+                    new Report(
+                            problems.isEmpty(),
+                            common.index(),
+                            common.digests().entrySet().stream()
+                                    .map(each -> new DigestJson(each.getKey(), each.getValue())),
+                            recounted == null ? null : new DeepJson(recounted),
+                            problems));
         } else {
             print(common, recounted);
             if (problems.isEmpty()) {
@@ -95,61 +104,45 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(
-            JsonGenerator json, CommonDigest common, DeepComparison recounted, List<String> problems) {
-        json.writeStartObject();
-        json.writeBooleanProperty("equal", problems.isEmpty());
-        json.writeNumberProperty("index", common.index());
-        json.writeArrayPropertyStart("nodes");
-        for (Map.Entry<ClusterStatus.Present, String> entry : common.digests().entrySet()) {
-            json.writeStartObject();
-            json.writeStringProperty("node", entry.getKey().id());
-            json.writeStringProperty("address", entry.getKey().address().toString());
-            json.writeStringProperty("digest", entry.getValue());
-            json.writeEndObject();
+    private record Report(
+            boolean equal,
+            long index,
+            Stream<DigestJson> nodes,
+            @JsonInclude(Include.NON_NULL) DeepJson deep,
+            List<String> problems) {}
+
+    private record DigestJson(String node, String address, String digest) {
+        DigestJson(ClusterStatus.Present node, String digest) {
+            this(node.id(), node.address().toString(), digest);
         }
-        json.writeEndArray();
-        if (recounted != null) {
-            json.writeName("deep");
-            writeDeep(json, recounted);
-        }
-        json.writeArrayPropertyStart("problems");
-        for (String problem : problems) {
-            json.writeString(problem);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 
-    private static void writeDeep(JsonGenerator json, DeepComparison recounted) {
-        json.writeStartObject();
-        json.writeNumberProperty("index", recounted.index());
-        json.writeArrayPropertyStart("nodes");
-        for (var entry : recounted.recounts().entrySet()) {
-            json.writeStartObject();
-            json.writeStringProperty("node", entry.getKey().id());
-            json.writeStringProperty("running", entry.getValue().getRunningDigest());
-            json.writeStringProperty("rows", entry.getValue().getRowsDigest());
-            json.writeStringProperty("view", entry.getValue().getViewDigest());
-            json.writeEndObject();
+    private record DeepJson(long index, Stream<RecountJson> nodes, Stream<RowJson> rows) {
+        DeepJson(DeepComparison deep) {
+            this(
+                    deep.index(),
+                    deep.recounts().entrySet().stream().map(each -> new RecountJson(each.getKey(), each.getValue())),
+                    deep.rows().stream().map(RowJson::new));
         }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("rows");
-        for (DeepComparison.DifferingRow row : recounted.rows()) {
-            json.writeStartObject();
-            json.writeStringProperty("key", row.key());
-            json.writeArrayPropertyStart("odd");
-            for (DeepComparison.Holder odd : row.odd()) {
-                json.writeStartObject();
-                json.writeStringProperty("node", odd.node().id());
-                json.writeStringProperty("source", odd.source().toString());
-                json.writeStringProperty("digest", row.held().get(odd));
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
+
+    private record RecountJson(String node, String running, String rows, String view) {
+        RecountJson(ClusterStatus.Present node, RecountReply recount) {
+            this(node.id(), recount.getRunningDigest(), recount.getRowsDigest(), recount.getViewDigest());
+        }
+    }
+
+    private record RowJson(String key, Stream<OddJson> odd) {
+        RowJson(DeepComparison.DifferingRow row) {
+            this(
+                    row.key(),
+                    row.odd().stream()
+                            .map(holder -> new OddJson(
+                                    holder.node().id(),
+                                    holder.source().toString(),
+                                    row.held().get(holder))));
+        }
+    }
+
+    private record OddJson(String node, String source, String digest) {}
 }

@@ -1,0 +1,36 @@
+package io.github.raftns.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.github.raftns.rpc.model.EncodedBody;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonRepliesTest {
+    private record Offsets(Map<String, List<Long>> table) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "[]", "7", "{} {}"})
+    void anythingButOneObjectIsRefused(String body) {
+        assertRefused(body, "it is not one JSON object");
+    }
+
+    @Test
+    void aValueOfAnotherTypeIsNamedByItsField() {
+        assertRefused("{table:{orders:['x']}}", "the field 'orders' has an unexpected value");
+    }
+
+    @Test
+    void aLimitOfTheParserIsSaidWithoutItsClasses() {
+        assertRefused("{other:" + "[".repeat(100), "a value is too long or is nested too deeply");
+    }
+
+    private static void assertRefused(String body, String message) {
+        assertThatIOException()
+                .isThrownBy(() -> JsonReplies.read(EncodedBody.utf8(body), Offsets.class))
+                .withMessage(message);
+    }
+}
