@@ -41,6 +41,11 @@ import javax.net.ssl.SSLException;
 /**
  * Sends HTTP requests, each on a new connection. It uses no proxy, follows no redirect and repeats nothing. While DNS
  * fails, it connects to the host's last known addresses. Borrows event loops, timers and the resolver. Thread-safe.
+ *
+ * <p>Netty's codec speaks HTTP here, and not {@code java.net.http}. The JDK's client resolves names itself, so it can
+ * neither keep the last addresses nor try several at once, and it cannot check a certificate against another name than
+ * the one that it dials, as {@code --tls-server-name} promises. Loading it also makes {@code ns status --until} a third
+ * slower.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
 public final class WebClient {
