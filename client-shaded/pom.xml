@@ -54,8 +54,6 @@
                   <include>io.github.raftns:raftns-client</include>
                   <include>io.github.raftns:raftns-rpc</include>
                   <include>tools.jackson.core:jackson-core</include>
-                  <include>tools.jackson.core:jackson-databind</include>
-                  <include>com.fasterxml.jackson.core:jackson-annotations</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.netty:netty-buffer</include>
                   <include>io.netty:netty-codec-base</include>
@@ -72,10 +70,13 @@
                 </includes>
               </artifactSet>
               <filters>
-                <!-- Only the node and ns use this package, which needs Logback. -->
+                <!-- Only the node and ns use these, which need libraries that the client does not have. -->
                 <filter>
                   <artifact>io.github.raftns:raftns-rpc</artifact>
                   <excludes>
+                    <exclude>io/github/raftns/rpc/codec/ControllerReplies*</exclude>
+                    <exclude>io/github/raftns/rpc/codec/JsonRecords*</exclude>
+                    <exclude>io/github/raftns/rpc/codec/ReplicasInfoBody*</exclude>
                     <exclude>io/github/raftns/rpc/log/**</exclude>
                     <exclude>io/github/raftns/rpc/model/FileText.class</exclude>
                     <exclude>io/github/raftns/rpc/offline/**</exclude>
@@ -121,10 +122,6 @@
                 <relocation>
                   <pattern>tools.jackson</pattern>
                   <shadedPattern>io.github.raftns.shaded.tools.jackson</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.fasterxml.jackson</pattern>
-                  <shadedPattern>io.github.raftns.shaded.com.fasterxml.jackson</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -78,8 +78,6 @@
                   <includes>
                     <include>io.github.raftns:raftns-rpc</include>
                     <include>tools.jackson.core:jackson-core</include>
-                    <include>tools.jackson.core:jackson-databind</include>
-                    <include>com.fasterxml.jackson.core:jackson-annotations</include>
                     <include>com.google.protobuf:protobuf-java</include>
                     <include>org.slf4j:slf4j-api</include>
                     <include>io.netty:netty-buffer</include>

@@ -176,9 +176,7 @@ class ArchitectureTest {
     @Test
     void onlyCodeThatCanWaitForTheMapperKnowsIt() {
         only(
-                in("cli..")
-                        .or(nameMatching(
-                                ".*\\.(AsyncNameServer|http\\.Response|(ClusterInfo|KvTable|ReplicasInfo)Body)")),
+                in("cli..").or(nameMatching(".*\\.(http\\.Response|ReplicasInfoBody)")),
                 describe("hold the mapper", type -> type.getName().startsWith(ROOT + "rpc.codec.JsonRecords")));
     }
 

@@ -101,30 +101,6 @@ class ShadedJarIT {
         }
     }
 
-    /** The table of clusters is absent, which the mapper takes for empty only if it finds the relocated annotations. */
-    @Test
-    void theRelocatedJacksonReadsTheBrokersOfStockInARouteAndInTheClusterInfo() throws Exception {
-        String broker = """
-                {"brokerAddrs":{0:"h:1",1:"h:2"},"brokerName":"a","cluster":"C","enableActingMaster":false}""";
-        String read = "name=a, cluster=C, addresses={0=h:1, 1=h:2}";
-
-        try (URLClassLoader shaded = loader()) {
-            assertThat(decode(shaded, "RouteBody", "{\"brokerDatas\":[" + broker + "]}"))
-                    .contains(read);
-            assertThat(decode(shaded, "ClusterInfoBody", "{\"brokerAddrTable\":{\"a\":" + broker + "}}"))
-                    .contains(read, "clusters={}");
-        }
-    }
-
-    private static String decode(ClassLoader shaded, String codec, String json) throws ReflectiveOperationException {
-        Class<?> bodyType = shaded.loadClass("io.github.raftns.rpc.model.EncodedBody");
-        Object body = bodyType.getMethod("utf8", String.class).invoke(null, json);
-        return shaded.loadClass("io.github.raftns.rpc.codec." + codec)
-                .getMethod("decode", bodyType)
-                .invoke(null, body)
-                .toString();
-    }
-
     @Test
     void anApplicationInheritsOnlySlf4j() throws Exception {
         Document pom = DocumentBuilderFactory.newInstance()

@@ -13,7 +13,6 @@ import io.github.raftns.client.route.Routes;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.ClusterInfoBody;
-import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.codec.KvTableBody;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.codec.TopicListBody;
@@ -91,7 +90,6 @@ public final class AsyncNameServer {
 
     /** See {@link NameServer#clusterInfo}. */
     public CompletableFuture<Answer<ClusterInfo>> clusterInfo() {
-        JsonRecords.load();
         return read(
                 Call.read(RequestCode.CLUSTER_INFO, freshness, timeout), reply -> ClusterInfoBody.decode(reply.body()));
     }
@@ -110,7 +108,6 @@ public final class AsyncNameServer {
 
     /** See {@link NameServer#kv(String)}. */
     public CompletableFuture<Answer<SortedMap<String, String>>> kv(String namespace) {
-        JsonRecords.load();
         Call call = Call.read(RequestCode.LIST_KV, freshness, timeout)
                 .with("namespace", new KvNamespace(namespace).value());
         return onCallbackExecutor(backends.reads().ask(call, reply -> {

@@ -3,7 +3,6 @@ package io.github.raftns.cli.topics;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;
-import io.github.raftns.cli.node.JsonReplies;
 import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
@@ -127,7 +126,7 @@ final class BrokerChannel {
 
     <T> T json(IncomingResponse reply, Class<T> type) {
         try {
-            return JsonReplies.read(reply.body(), type);
+            return JsonRecords.read(reply.body(), type);
         } catch (IOException unreadable) {
             throw new TopicsFailure(broker + " sends JSON that cannot be read: " + unreadable.getMessage(), unreadable);
         }

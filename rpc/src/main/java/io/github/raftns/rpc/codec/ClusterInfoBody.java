@@ -1,64 +1,26 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.message.ClusterInfo;
 import io.github.raftns.rpc.message.RouteGroup;
-import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes {@code ClusterInfo}, the reply body of {@code CLUSTER_INFO} (code 106), in the legacy dialect for
  * every client, as in stock. Any thread.
+ *
+ * <p>It reads token by token, because the Java client decodes on its event loop, which the mapper's first use would
+ * stop for up to half a second.
  */
 public final class ClusterInfoBody {
     private static final int GROUP_BYTES = 192;
-
-    record Tables(
-            @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.FAIL)
-            Map<String, Group> brokerAddrTable,
-
-            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> clusterAddrTable) {
-        ClusterInfo toInfo() {
-            SortedMap<BrokerName, RouteGroup> groups = new TreeMap<>();
-            brokerAddrTable.forEach((name, group) -> groups.put(new BrokerName(name), group.toGroup()));
-            SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
-            clusterAddrTable.forEach((cluster, names) -> clusters.put(
-                    new ClusterName(cluster),
-                    Stream.ofNullable(names)
-                            .flatMap(List::stream)
-                            .filter(Objects::nonNull)
-                            .map(BrokerName::new)
-                            .collect(Collectors.toCollection(TreeSet::new))));
-            return new ClusterInfo(groups, clusters);
-        }
-    }
-
-    record Group(
-            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Long, String> brokerAddrs,
-            String brokerName,
-            String cluster,
-            boolean enableActingMaster,
-            String zoneName) {
-        RouteGroup toGroup() {
-            SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();
-            brokerAddrs.forEach((id, address) -> addresses.put(new BrokerId(id), new BrokerAddress(address)));
-            return new RouteGroup(
-                    new BrokerName(brokerName), new ClusterName(cluster), addresses, enableActingMaster, zoneName);
-        }
-    }
 
     private ClusterInfoBody() {}
 
@@ -90,6 +52,30 @@ public final class ClusterInfoBody {
 
     /** @throws BodyException if the body is not a valid {@code ClusterInfo} */
     public static ClusterInfo decode(EncodedBody body) throws BodyException {
-        return JsonRecords.decode(body, "cluster info", Tables.class, Tables::toInfo);
+        return JsonBody.read(body.buffer(), "cluster info", ClusterInfoBody::read);
+    }
+
+    private static ClusterInfo read(JsonParser parser) throws BodyException {
+        SortedMap<BrokerName, RouteGroup> groups = new TreeMap<>();
+        SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            boolean known = name.equals("brokerAddrTable") || name.equals("clusterAddrTable");
+            if (!known || !JsonValues.startsObject(parser, name)) {
+                parser.skipChildren();
+                continue;
+            }
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
+                parser.nextToken();
+                if (name.equals("brokerAddrTable")) {
+                    groups.put(new BrokerName(key), GroupJson.read(parser, name));
+                } else {
+                    SortedSet<BrokerName> brokers = new TreeSet<>();
+                    TextListJson.read(parser, name).forEach(broker -> brokers.add(new BrokerName(broker)));
+                    clusters.put(new ClusterName(key), brokers);
+                }
+            }
+        }
+        return new ClusterInfo(groups, clusters);
     }
 }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.core.JsonParser;
 
-/** Writes {@code BrokerData} and its address map, which several bodies hold, and reads it for a route. */
+/** Reads and writes {@code BrokerData} and its address map, which several bodies hold. */
 final class GroupJson {
     /** The estimated bytes of one address with its key. It only sets a buffer's initial size. */
     static final int ADDRESS_BYTES = 32;

@@ -3,23 +3,21 @@ package io.github.raftns.rpc.codec;
 import com.google.protobuf.Message;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
-import java.util.Collection;
-import java.util.Map;
+import java.io.IOException;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.util.NameTransformer;
@@ -27,7 +25,7 @@ import tools.jackson.databind.util.NameTransformer;
 /**
  * Holds the one mapper between JSON and records. Its first use in a JVM takes about half a second, or a third of that
  * if the class archive has its classes. So lookups, registrations, a node's event loops and the start of a program do
- * not use this class.
+ * not use this class. Nor does the Java client, which does not bring {@code jackson-databind}.
  *
  * <p>It reads JSON as RocketMQ does: keys may be bare words or numbers, quotes may be single, and unknown fields are
  * skipped. A missing number is 0. It writes a record's components in their order, and a protobuf message as
@@ -48,55 +46,31 @@ public final class JsonRecords {
             .addModule(new SimpleModule().addSerializer(Message.class, new MessageSerializer(false)))
             .build();
 
-    private static final ObjectReader BODY_READER = MAPPER.reader()
-            .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS); // JsonBody checks that
-
     private JsonRecords() {}
 
-    /** Makes the calling thread bear the mapper's first use, so that an event loop which decodes a reply need not. */
-    public static void load() {
-        BODY_READER.forType(KvTableBody.Table.class); // builds a record's deserializer, and keeps it
-    }
-
-    /**
-     * Reads a peer's body into the record {@code form}, and converts that. The parser is that of all bodies, and not
-     * the mapper's: it takes only UTF-8 and double quotes, and of two equal keys the last counts.
-     *
-     * @param what the body is, for messages
-     * @param convert may refuse a value with an {@link IllegalArgumentException}
-     */
-    static <F, T> T decode(EncodedBody body, String what, Class<F> form, Function<F, T> convert) throws BodyException {
-        return JsonBody.read(body.buffer(), what, parser -> {
-            try {
-                return convert.apply(BODY_READER.forType(form).readValue(parser));
-            } catch (MismatchedInputException wrong) {
-                throw refusal(what, wrong, "expected " + kindOf(wrong.getTargetType()));
-            } catch (InputCoercionException tooLarge) {
-                throw refusal(what, tooLarge, "the number is out of range");
-            }
-        });
-    }
-
-    private static BodyException refusal(String what, JacksonException cause, String problem) {
-        String field = cause.getPath().stream()
-                .map(step -> Objects.toString(step.getPropertyName(), Integer.toString(step.getIndex())))
-                .collect(Collectors.joining("."));
-        return new BodyException(
-                BodyException.Kind.MALFORMED, what + ": " + Printable.excerpt(field) + ": " + problem, cause);
-    }
-
-    private static String kindOf(Class<?> type) {
-        if (type == null) {
-            return "another value";
-        } else if (Collection.class.isAssignableFrom(type)) {
-            return "an array";
-        } else if (type.isRecord() || Map.class.isAssignableFrom(type)) {
-            return "an object";
-        } else if (type == String.class) {
-            return "a text";
+    /** @throws IOException if the body is no object of this type; the message is one line that says what is wrong */
+    public static <T> T read(EncodedBody body, Class<T> type) throws IOException {
+        try {
+            return Optional.ofNullable(MAPPER.readValue(body.toByteArray(), type))
+                    .orElseThrow(() -> new IOException("it is not one JSON object"));
+        } catch (JacksonException unreadable) {
+            throw new IOException(problem(unreadable));
         }
-        return type == boolean.class ? "true or false" : "a whole number";
+    }
+
+    /** Says what is wrong with a document. Jackson's own texts about types and limits would name its classes. */
+    public static String problem(JacksonException unreadable) {
+        return switch (unreadable) {
+            case StreamConstraintsException _ -> "a value is too long or is nested too deeply";
+            case DatabindException _, InputCoercionException _ ->
+                unreadable.getPath().stream()
+                        .map(JacksonException.Reference::getPropertyName)
+                        .filter(Objects::nonNull)
+                        .reduce((_, inner) -> inner)
+                        .map(field -> "the field '" + Printable.excerpt(field) + "' has an unexpected value")
+                        .orElse("it is not one JSON object");
+            default -> JsonProblem.of(unreadable);
+        };
     }
 
     /** Writes a message as an object, or under {@code JsonUnwrapped} as fields of the record that holds it. */

@@ -1,22 +1,21 @@
 package io.github.raftns.rpc.codec;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes the items of one namespace ({@code KVTable}) in the legacy dialect, as the reply body of
  * {@code LIST_KV} (code 219) and {@code REGISTER_BROKER} (code 103). Any thread.
+ *
+ * <p>It reads token by token, because the Java client decodes on its event loop, which the mapper's first use would
+ * stop for up to half a second.
  */
 public final class KvTableBody {
     private static final int ITEM_BYTES = 64;
-
-    record Table(
-            @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.AS_EMPTY)
-            SortedMap<String, String> table) {}
 
     private KvTableBody() {}
 
@@ -36,6 +35,23 @@ public final class KvTableBody {
 
     /** @throws BodyException if the body is not a valid {@code KVTable} */
     public static SortedMap<String, String> decode(EncodedBody body) throws BodyException {
-        return JsonRecords.decode(body, "key-value table", Table.class, Table::table);
+        return JsonBody.read(body.buffer(), "key-value table", KvTableBody::read);
+    }
+
+    private static SortedMap<String, String> read(JsonParser parser) throws BodyException {
+        SortedMap<String, String> items = new TreeMap<>();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            if (!name.equals("table") || !JsonValues.startsObject(parser, name)) {
+                parser.skipChildren();
+                continue;
+            }
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
+                parser.nextToken();
+                String value = JsonValues.text(parser, name);
+                items.put(key, value == null ? "" : value);
+            }
+        }
+        return items;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,12 @@ public final class ReplicasInfoBody {
     }
 
     public static List<FailoverStatus> decode(EncodedBody body) throws BodyException {
-        return JsonRecords.decode(body, "the list of groups", Table.class, Table::toStatuses);
+        try {
+            return JsonRecords.read(body, Table.class).toStatuses();
+        } catch (IOException unreadable) {
+            throw new BodyException(
+                    BodyException.Kind.MALFORMED, "the list of groups: " + unreadable.getMessage(), unreadable);
+        }
     }
 
     /**

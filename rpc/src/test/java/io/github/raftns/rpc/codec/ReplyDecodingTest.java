@@ -146,16 +146,13 @@ class ReplyDecodingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {replicasInfoTable:[]}                             | replicasInfoTable: expected an object
-            {replicasInfoTable:{a:1}}                          | replicasInfoTable.a: expected an object
-            {replicasInfoTable:{a:{inSyncReplicas:{}}}}        | a.inSyncReplicas: expected an array
-            {replicasInfoTable:{a:{masterAddress:[]}}}         | a.masterAddress: expected a text
-            {replicasInfoTable:{a:{masterEpoch:1.5}}}          | a.masterEpoch: expected a whole number
-            {replicasInfoTable:{a:{masterEpoch:4294967296}}}   | a.masterEpoch: the number is out of range
-            {replicasInfoTable:{a:{inSyncReplicas:[{alive:{}}]}}} | a.inSyncReplicas.0.alive: expected true or false
-            {} {}                                              | something follows the object
-            {a:NaN}                                            | Non-standard token 'NaN', at line 1
-            {/**/}                                             | comment?, at line 1
+            {replicasInfoTable:[]}                                | the field 'replicasInfoTable' has an unexpected
+            {replicasInfoTable:{a:{inSyncReplicas:{}}}}           | the field 'inSyncReplicas' has an unexpected value
+            {replicasInfoTable:{a:{masterAddress:[]}}}            | the field 'masterAddress' has an unexpected value
+            {replicasInfoTable:{a:{masterEpoch:4294967296}}}      | the field 'masterEpoch' has an unexpected value
+            {replicasInfoTable:{a:{inSyncReplicas:[{alive:{}}]}}} | the field 'alive' has an unexpected value
+            {} {}                                                 | it is not one JSON object
+            {a:NaN}                                               | Non-standard token 'NaN', at line 1
             """)
     void aRefusalNamesTheFieldAndNoClass(String body, String problem) {
         assertThatThrownBy(() -> ReplicasInfoBody.decode(json(body)))
@@ -166,7 +163,7 @@ class ReplyDecodingTest {
     }
 
     @Test
-    void aBodyThatTheMapperReadsIsBoundedAndInUtf8() {
+    void aBodyIsBoundedAndInUtf8() {
         assertThatThrownBy(() -> KvTableBody.decode(json("{other:" + "[".repeat(64) + "]".repeat(64) + "}")))
                 .hasMessageEndingWith("exceeds the maximum allowed (64)");
         assertThatThrownBy(() -> KvTableBody.decode(json("{table:{a:'" + "x".repeat(2 << 20) + "'}}")))

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
-import io.github.raftns.cli.node.JsonReplies;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.Lookalikes;
@@ -132,7 +132,7 @@ final class AddressFile {
     private void addJson() throws CliFailure {
         List<Listed> brokers;
         try {
-            brokers = JsonReplies.read(EncodedBody.utf8(text.text()), Listing.class)
+            brokers = JsonRecords.read(EncodedBody.utf8(text.text()), Listing.class)
                     .brokers();
         } catch (IOException malformed) {
             String cause = Lookalikes.firstIn(text.text())

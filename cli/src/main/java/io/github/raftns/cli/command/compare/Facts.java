@@ -2,7 +2,6 @@ package io.github.raftns.cli.command.compare;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.github.raftns.cli.node.JsonReplies;
 import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -95,7 +94,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
                 @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
                 List<String> topicList) {}
         Facts facts = none();
-        JsonReplies.read(body, TopicList.class)
+        JsonRecords.read(body, TopicList.class)
                 .topicList()
                 .forEach(topic -> facts.of(topic).put(VALUE, "listed"));
         return facts;
@@ -107,7 +106,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
                 @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
                 Map<String, String> table) {}
         Facts facts = none();
-        facts.of(WHOLE).putAll(JsonReplies.read(body, KvTable.class).table());
+        facts.of(WHOLE).putAll(JsonRecords.read(body, KvTable.class).table());
         return facts;
     }
 
@@ -195,7 +194,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
     }
 
     private static Set<Map.Entry<String, JsonNode>> read(EncodedBody body) throws IOException {
-        return JsonReplies.read(body, ObjectNode.class).properties();
+        return JsonRecords.read(body, ObjectNode.class).properties();
     }
 
     /** A null counts as an empty list. */

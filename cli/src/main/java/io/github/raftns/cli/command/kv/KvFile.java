@@ -2,7 +2,6 @@ package io.github.raftns.cli.command.kv;
 
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.TextFile;
-import io.github.raftns.cli.node.JsonReplies;
 import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.KvKey;
@@ -53,7 +52,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
         } catch (JacksonException wrong) {
-            throw new CliFailure(file + ": " + JsonReplies.problem(wrong) + "; expected: " + FORM + olderCopy(file));
+            throw new CliFailure(file + ": " + JsonRecords.problem(wrong) + "; expected: " + FORM + olderCopy(file));
         }
     }
 

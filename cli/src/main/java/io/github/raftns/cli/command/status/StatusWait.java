@@ -7,8 +7,8 @@ import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.node.CallFailed;
-import io.github.raftns.cli.node.JsonReplies;
 import io.github.raftns.rpc.client.WebClient;
+import io.github.raftns.rpc.codec.JsonRecords;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
@@ -139,7 +139,7 @@ public final class StatusWait {
             if (reply.isOk()) {
                 return Optional.empty();
             }
-            String why = JsonReplies.read(reply.body(), Readiness.class).why();
+            String why = JsonRecords.read(reply.body(), Readiness.class).why();
             return Optional.of(why == null ? "/readyz answers " + reply.status() : why);
         } catch (CallFailed failed) {
             return Optional.of("its HTTP port does not answer: " + failed.getMessage());

@@ -1,4 +1,4 @@
-package io.github.raftns.cli.node;
+package io.github.raftns.rpc.codec;
 
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JsonRepliesTest {
+class JsonRecordsTest {
     private record Offsets(Map<String, List<Long>> table) {}
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ class JsonRepliesTest {
 
     private static void assertRefused(String body, String message) {
         assertThatIOException()
-                .isThrownBy(() -> JsonReplies.read(EncodedBody.utf8(body), Offsets.class))
+                .isThrownBy(() -> JsonRecords.read(EncodedBody.utf8(body), Offsets.class))
                 .withMessage(message);
     }
 }
