@@ -73,10 +73,11 @@ take_flags() {
   done
 }
 
-# inherits PATTERN: whether the JVM's own variables hold such a flag. BASH_REMATCH[1] is then the last one.
+# inherits PATTERN: whether the JVM's own variables hold such a flag. Sets taken to all of them, and BASH_REMATCH[1] to
+# the last one.
 inherits() {
   # shellcheck disable=SC2034 # take_flags reads it by its name
-  local taken inherited="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+  local inherited="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   take_flags "$1" inherited
   ((${#taken[@]} > 0)) && [[ ${taken[-1]} =~ ^($1)$ ]]
 }

@@ -61,12 +61,11 @@ ns_command() {
 
 # node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments.
 node_command() {
-  local classpath=${RAFTNS_NODE_CLASSPATH:-} processors
-  local -a users heap_size_flags archive_flags=()
+  local classpath=${RAFTNS_NODE_CLASSPATH:-}
+  local -a users processor_flags heap_size_flags archive_flags=()
   find_java
   user_flags
-  heap_flags "$1" "${users[@]}"
-  processors=$(processor_flag /proc/self/cgroup /sys/fs/cgroup)
+  sizing_flags "$1" "${users[@]}"
   if [[ -z $classpath ]]; then
     node_jars
     use_class_archive "$NODE_ARCHIVE" || archive_flags=(-Draftns.lacksClassArchive=true) # the node logs it
@@ -83,7 +82,7 @@ node_command() {
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
     "@$RAFTNS_HOME/bin/lib/compilers.jvm"
-    ${processors:+"$processors"}
+    "${processor_flags[@]}"
     "${archive_flags[@]}"
     "${users[@]}"
     "${heap_size_flags[@]}"

@@ -1,4 +1,6 @@
 # Chooses a node's heap and its number of processors. Sourced by launch.sh.
+# The JVM finds the limits of a container and interprets the flags for a share of the memory. This file adds only the
+# rules of docs/operations/install.md that no flag expresses.
 #
 # shellcheck shell=bash
 
@@ -17,65 +19,49 @@ mebibytes() {
   printf '%d' "$((10#${BASH_REMATCH[1]} << ${shifts[${BASH_REMATCH[2]:-b}]} >> 20))"
 }
 
-# group_limits CGROUP_LIST CGROUP_ROOT CONTROLLER FILE...: prints the content of these files, in one line for a process's
-# control group and in one for each group above it. A container often sees its own group as the root. The JVM is not
-# asked, as some releases miss limits on new kernels.
-group_limits() {
-  local controllers group root file
-  [[ -r $1 ]] || return 0
-  while IFS=: read -r _ controllers group; do
-    [[ -z $controllers || ,$controllers, == *,$3,* ]] || continue
-    root=$2${controllers:+/$3} group+=/
-    while [[ $group == */* ]]; do
-      group=${group%/*}
-      for file in "${@:4}"; do
-        [[ ! -r $root$group/$file ]] || printf '%s ' "$(< "$root$group/$file")"
-      done
-      printf '\n'
-    done
-  done < "$1"
+# jvm_report FLAG...: prints what a JVM with these flags finds and chooses. It does not get the JVM's own variables,
+# which may start an agent or open a port. Unless a flag asks for a heap, it chooses one below every default.
+jvm_report() (
+  unset "${JVM_VARIABLES[@]}"
+  "$JAVA" -Xlog:gc+init -XX:+UseSerialGC -XX:-UsePerfData -XX:{Initial,Max}RAMPercentage=0 "$@" --version 2>&1
+)
+
+# ask_jvm FLAG...: sets host_processors, jvm_processors, jvm_memory_mib and jvm_heap_mib. They are 0 if the JVM refuses
+# a flag, which the node's JVM then reports.
+ask_jvm() {
+  local report
+  report=$(jvm_report "$@") || true
+  [[ $report =~ CPUs:\ ([0-9]+)\ total,\ ([0-9]+) ]] || true
+  host_processors=${BASH_REMATCH[1]:-0} jvm_processors=${BASH_REMATCH[2]:-0}
+  [[ $report =~ Memory:\ ([0-9]+[KMG]) ]] || true
+  jvm_memory_mib=$(mebibytes "${BASH_REMATCH[1]:-0}")
+  [[ $report =~ Heap\ Max\ Capacity:\ ([0-9]+[KMG]) ]] || true
+  jvm_heap_mib=$(mebibytes "${BASH_REMATCH[1]:-0}")
 }
 
-# least_memory CGROUP_LIST CGROUP_ROOT MIB: prints that size, or a lower limit of the control groups, in MiB.
-least_memory() {
-  local least=$3 limit
-  for limit in $(group_limits "$1" "$2" memory memory.max memory.limit_in_bytes); do
-    limit=$(mebibytes "$limit") && least=$((limit < least ? limit : least))
-  done
-  printf '%d' "$least"
+# sizing_flags DEFAULT_HEAP USER_FLAG...: sets processor_flags and heap_size_flags.
+sizing_flags() {
+  local host_processors jvm_processors jvm_memory_mib jvm_heap_mib taken
+  inherits '(-Xmx|-XX:Max(HeapSize|RAM|RAMPercentage)=)[[:alnum:].]+' || true
+  ask_jvm "${taken[@]}"
+  processor_flags=()
+  if ((host_processors > PROCESSORS_MAX)) && ! inherits '-XX:ActiveProcessorCount=[-0-9]+'; then
+    # shellcheck disable=SC2034 # for the caller
+    processor_flags=("-XX:ActiveProcessorCount=$((jvm_processors < PROCESSORS_MAX ? jvm_processors : PROCESSORS_MAX))")
+  fi
+  heap_flags "$@"
 }
 
-# processor_flag CGROUP_LIST CGROUP_ROOT: prints the flag that limits a node's processors, if the host has too many.
-processor_flag() {
-  local count=$PROCESSORS_MAX quota period
-  (($(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc) > count)) && ! inherits '-XX:ActiveProcessorCount=[-0-9]+' || return 0
-  while read -r quota period; do
-    if [[ $quota == [1-9]* ]] && ((quota < count * period)); then
-      count=$(((quota + period - 1) / period))
-    fi
-  done <<< "$(group_limits "$1" "$2" cpu cpu.max cpu.cfs_quota_us cpu.cfs_period_us)"
-  printf -- '-XX:ActiveProcessorCount=%d' "$count"
-}
-
-# fitted_heap DEFAULT LIMIT_MIB: prints the default, or less if the memory limit is too low for it.
-fitted_heap() {
-  local room=$(($2 / 2 < OUTSIDE_HEAP_MIB ? $2 - OUTSIDE_HEAP_MIB : $2 / 2))
-  if ((room < $(mebibytes "$1"))); then
+# fitted_heap SIZE: prints the size, or less if a memory limit is too low for it. The memory of the host is no limit.
+fitted_heap() (
+  limit=$jvm_memory_mib
+  room=$((limit / 2 < OUTSIDE_HEAP_MIB ? limit - OUTSIDE_HEAP_MIB : limit / 2))
+  if ((limit > 0 && room < $(mebibytes "$1"))) && ask_jvm -XX:-UseContainerSupport && ((limit < jvm_memory_mib)); then
     printf '%dm' "$((room < HEAP_MIB_MIN ? HEAP_MIB_MIN : room))"
   else
     printf '%s' "$1"
   fi
-}
-
-# inherited_heap: prints, in MiB, the heap that the JVM's own variables ask for, if they do.
-inherited_heap() {
-  local host_kib
-  if inherits '(-Xmx|-XX:MaxHeapSize=)([0-9]{1,15}[kKmMgGtT]?)'; then
-    mebibytes "${BASH_REMATCH[3]}"
-  elif inherits '-XX:MaxRAMPercentage=([0-9]{1,3})[.0-9]*' && read -r _ host_kib _ < /proc/meminfo; then
-    printf '%d' "$(($(least_memory /proc/self/cgroup /sys/fs/cgroup $((host_kib >> 10))) * 10#${BASH_REMATCH[2]} / 100))"
-  fi
-}
+)
 
 # heap_flags DEFAULT USER_FLAG...: sets heap_size_flags. They go behind the user's flags, whose initial size may be left
 # over from a larger heap.
@@ -107,9 +93,8 @@ heap_flags() {
   fi
   if [[ -z $heap ]]; then
     [[ -z $by_share ]] || return 0
-    size=$(inherited_heap)
-    ((size <= $(mebibytes "$wanted"))) || wanted=${size}m
-    heap=$(fitted_heap "$wanted" "$(least_memory /proc/self/cgroup /sys/fs/cgroup $((1 << 30)))")
+    ((jvm_heap_mib <= $(mebibytes "$wanted"))) || wanted=${jvm_heap_mib}m
+    heap=$(fitted_heap "$wanted")
     if ((initial > $(mebibytes "$heap"))); then
       heap=${initial}m
     elif [[ $heap != "$wanted" ]]; then

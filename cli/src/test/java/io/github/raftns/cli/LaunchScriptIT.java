@@ -1,11 +1,13 @@
 package io.github.raftns.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.github.raftns.testkit.Processes;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,9 @@ class LaunchScriptIT {
         "JAVA_TOOL_OPTIONS=-Xmx3g JDK_JAVA_OPTIONS=-Xmx2g, 2048",
         "JAVA_TOOL_OPTIONS=-Xmx64m, 128",
         "JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=0.1, 128",
+        "JAVA_TOOL_OPTIONS='-XX:MaxRAM=4g -XX:MaxRAMPercentage=75', 3072",
+        "JAVA_TOOL_OPTIONS=-XX:MaxRAM=4g JDK_JAVA_OPTIONS=-XX:MaxRAMPercentage=12.5, 512",
+        "JAVA_TOOL_OPTIONS=-XX:MaxRAM=16g, 128",
         "JAVA_TOOL_OPTIONS=-Xmx3g RAFTNS_HEAP=256m, 256",
         "JAVA_TOOL_OPTIONS=-Xmx3g MAX_HEAP_SIZE=256m, 256",
         "JAVA_TOOL_OPTIONS=-Xmx3g JAVA_OPT=-Xmx256m, 256",
@@ -59,14 +64,14 @@ class LaunchScriptIT {
 
     @Test
     void aShareOfTheMemoryInTheJvmsOwnVariablesRaisesTheDefault() throws Exception {
-        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=25.0", "least_memory() { echo 8192; }"))
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS='-XX:MaxRAM=8g -XX:MaxRAMPercentage=25.0'"))
                 .contains("-Xmx2048m");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx3g", "-XX:MaxRAMPercentage=75"})
     void aMemoryLimitWinsOverAHeapInTheJvmsOwnVariables(String flag) throws Exception {
-        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=" + flag, "least_memory() { echo 512; }"))
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=" + flag, jvmThatSees("512M", "64G", "3G")))
                 .contains("-Xmx192m");
     }
 
@@ -93,23 +98,28 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "8, 0::/, cpu.max, max 100000, ''",
-        "64, 0::/, cpu.max, max 100000, 8",
-        "64, 0::/, cpu.max, 1600000 100000, 8",
-        "64, 0::/, cpu.max, 50000 100000, 1",
-        "64, 0::/pod/node, pod/cpu.max, 250000 100000, 3",
-        "64, '3:cpu,cpuacct:/docker/a', cpu/cpu.cfs_quota_us, 200000, 2",
-        "64, '3:cpu,cpuacct:/', cpu/cpu.cfs_quota_us, -1, 8"
-    })
-    void aNodeGetsAtMostEightProcessorsAndNoMoreThanItsCpuLimit(
-            int cores, String group, String file, String limit, String processors, @TempDir Path root)
+    @CsvSource({"8, 8, ''", "64, 64, 8", "64, 16, 8", "64, 1, 1", "64, 3, 3"})
+    void aNodeGetsAtMostEightProcessorsAndNoMoreThanItsCpuLimit(int cores, int available, String processors)
             throws Exception {
-        writeLimit(root, group, "cpu/cpu.cfs_period_us", "100000");
-        writeLimit(root, group, file, limit);
+        assertThat(nodeCommand("A=b", jvmWithProcessors(cores, available)))
+                .filteredOn(flag -> flag.startsWith("-XX:ActiveProcessorCount="))
+                .isEqualTo(processors.isEmpty() ? List.of() : List.of("-XX:ActiveProcessorCount=" + processors));
+    }
 
-        assertThat(run(SOURCE + "cd '" + root + "'; nproc() { echo " + cores + "; }; processor_flag list .; echo"))
-                .containsExactly(processors.isEmpty() ? "" : "-XX:ActiveProcessorCount=" + processors);
+    /** The other tests give the script a made-up report, and this one checks that it understands a real one. */
+    @Test
+    void theScriptReadsTheProcessorsAndTheMemoryThatTheJvmReports() throws Exception {
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+
+        List<String> lines = run(SOURCE + """
+                find_java; ask_jvm -XX:ActiveProcessorCount=3
+                printf '%s\\n' "$host_processors" "$jvm_processors" "$jvm_memory_mib"
+                """);
+
+        assertThat(Integer.parseInt(lines.get(0))).isPositive();
+        assertThat(lines.get(1)).isEqualTo("3");
+        assertThat(Long.parseLong(lines.get(2))).isCloseTo(memory >> 20, withinPercentage(1));
     }
 
     @ParameterizedTest
@@ -123,9 +133,7 @@ class LaunchScriptIT {
         "RAFTNS_JAVA_OPTS, 32"
     })
     void theUsersNumberOfProcessorsWins(String variable, int processors) throws Exception {
-        String largeHost = "nproc() { echo 64; }; group_limits() { :; }";
-
-        assertThat(flagsOfNodesJvm(variable + "=-XX:ActiveProcessorCount=32", largeHost))
+        assertThat(flagsOfNodesJvm(variable + "=-XX:ActiveProcessorCount=32", jvmWithProcessors(64, 64)))
                 .contains("-XX:ActiveProcessorCount=" + processors);
     }
 
@@ -202,26 +210,30 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0::/, memory.max, 1073741824, 512m",
-        "0::/pod/node, pod/memory.max, 536870912, 192m",
-        "0::/, memory.max, max, 1g",
-        "0::/, memory.max, 8589934592, 1g",
-        "4:memory:/docker/a, memory/memory.limit_in_bytes, 1073741824, 512m",
-        "4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, 1g"
-    })
-    void theDefaultHeapFitsTheMemoryLimit(String group, String file, String limit, String heap, @TempDir Path root)
-            throws Exception {
-        writeLimit(root, group, file, limit);
-
-        assertThat(run(SOURCE + "cd '" + root + "'; fitted_heap 1g $(least_memory list . 65536)"))
-                .containsExactly(heap);
+    @CsvSource({"1024M, 64G, 512m", "512M, 64G, 192m", "300M, 64G, 64m", "8192M, 64G, 1g", "1024M, 1024M, 1g"})
+    void theDefaultHeapFitsTheMemoryLimit(String limit, String host, String heap) throws Exception {
+        assertThat(nodeCommand("A=b", jvmThatSees(limit, host, "126M"))).contains("-Xmx" + heap);
     }
 
-    private static void writeLimit(Path root, String group, String file, String limit) throws IOException {
-        Files.writeString(root.resolve("list"), group + "\n");
-        Files.createDirectories(root.resolve(file).getParent());
-        Files.writeString(root.resolve(file), limit + "\n");
+    @Test
+    void askingTheJvmStartsNoAgentOfTheUser(@TempDir Path directory) throws Exception {
+        String flags = "-Xmx2g -Xlog:gc:file=" + directory + "/gc.log -javaagent:" + directory + "/missing.jar";
+
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS='" + flags + "'")).contains("-Xmx2048m");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private static String jvmWithProcessors(int ofHost, int available) {
+        return "jvm_report() { echo 'CPUs: " + ofHost + " total, " + available + " available'; }";
+    }
+
+    /** Returns a function that reports as a JVM does under this memory limit. */
+    private static String jvmThatSees(String limit, String hostMemory, String heap) {
+        return """
+                jvm_report() {
+                  [[ $* == *-UseContainerSupport* ]] && echo 'Memory: %s' || echo 'Memory: %s'
+                  echo 'Heap Max Capacity: %s'
+                }""".formatted(hostMemory, limit, heap);
     }
 
     /**

@@ -32,7 +32,6 @@ final class UnpackedRelease {
             "mktemp",
             "mv",
             "nohup",
-            "nproc",
             "readlink",
             "rm",
             "seq",
