@@ -120,7 +120,7 @@ public final class NsMain extends NsContext {
     }
 
     /** Runs a command and returns its exit code, without ending the process. */
-    static int run(PrintWriter out, PrintWriter err, String... args) {
+    public static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
         line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));
         Stream.of("keygen", "inspect", "completion", "help", "version")

@@ -31,6 +31,10 @@ final class ClusterScript {
 
     /** @param arguments to which {@code --dir} is added */
     Result run(String... arguments) throws IOException, InterruptedException {
+        return run(Map.of(), arguments);
+    }
+
+    Result run(Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(script.toString()));
         command.addAll(Arrays.asList(arguments));
         command.addAll(List.of("--dir", directory.toString()));
@@ -53,6 +57,7 @@ final class ClusterScript {
                         "64m",
                         "JAVA_HOME",
                         System.getProperty("java.home")));
+        builder.environment().putAll(variables);
         Process process = builder.start();
         try {
             if (!process.waitFor(WAIT_LIMIT_SECONDS, TimeUnit.SECONDS)) {

@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +67,7 @@ class ClusterScriptIT {
             value = {
                 "frobnicate | unknown command 'frobnicate'",
                 "strat | unknown command 'strat'; see 'cluster --help'; did you mean 'start'?",
-                "stat | did you mean 'start' or 'status'?",
+                "stat | did you mean 'start' or 'status'",
                 "logs 1 | did you mean 'log'?",
                 "start --modes=3 | did you mean '--nodes'?",
                 "kill | 'kill' needs one node index",
@@ -76,6 +80,10 @@ class ClusterScriptIT {
                 "start --wait=5 --port=80 | --port must be 1024 to 45520",
                 "start --port 80 | --port must be 1024 to 45520",
                 "stop --dir= | --dir needs a value",
+                "start --wait=-1 | --wait needs a number, not '-1'",
+                "start --secure=yes | --secure takes no value, not 'yes'",
+                "start --port | --port needs a value",
+                "--nodes 3 | a command is missing",
                 "start --frob | unknown option --frob",
                 "status --outer | --outer applies only to 'start'",
                 "stop --follow | --follow applies only to 'log'"
@@ -352,6 +360,52 @@ class ClusterScriptIT {
 
         await().atMost(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
                 .until(() -> pids.stream().noneMatch(ClusterScriptIT::runs));
+    }
+
+    @Test
+    void aSecondCommandIsRefusedDuringAStartAndASignalUndoesTheStart() throws Exception {
+        madeButNotStarted();
+        fake(3, "unready");
+        FutureTask<ClusterScript.Result> starting = new FutureTask<>(() -> cluster.run("start"));
+        new Thread(starting, "cluster-start").start();
+        await().atMost(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).ignoreExceptions().until(() -> runs(cluster.pid(3)));
+        List<Long> pids = List.of(cluster.pid(1), cluster.pid(2), cluster.pid(3));
+
+        ClusterScript.Result second = cluster.run("stop");
+        ProcessHandle.of(pids.get(0))
+                .flatMap(ProcessHandle::parent)
+                .orElseThrow()
+                .destroy();
+
+        assertThat(second.err()).contains("another 'cluster' command is running in " + directory);
+        assertThat(starting.get().err()).isEqualTo("cluster: interrupted; stopping the nodes it started\n");
+        assertThat(starting.get().code()).isOne();
+        assertThat(pids).noneMatch(ClusterScriptIT::runs);
+    }
+
+    @Test
+    void aNodeHasASessionOfItsOwnAndOnlyTheVariablesThatAreMeantForIt() throws IOException, InterruptedException {
+        Map<String, String> variables = Map.of(
+                "JAVA_TOOL_OPTIONS", "-Xms48m -Da='b $c'", "RAFTNS_LISTEN_PORT", "1", "NS_TLS_CA", "missing.pem");
+
+        ClusterScript.Result started = cluster.run(variables, "start", "--nodes", "1", "--port", "" + port);
+
+        assertThat(started.err()).isEmpty();
+        Path process = Path.of("/proc", Long.toString(cluster.pid(1)));
+        assertThat(process.resolve("status")).content().contains("NSsid:\t" + cluster.pid(1) + "\n");
+        assertThat(Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1))
+                .contains("JAVA_TOOL_OPTIONS=-Xms48m -Da='b $c'\0")
+                .doesNotContain("RAFTNS_LISTEN_PORT", "CLUSTER_NODE_SCRIPT");
+    }
+
+    @Test
+    void settingsThatWereSavedOnWindowsAreRead() throws IOException, InterruptedException {
+        madeButNotStarted();
+        Path file = directory.resolve("cluster.properties");
+        Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"));
+        Files.writeString(file, "# \u96c6\u7fa4\r\n", Charset.forName("GBK"), StandardOpenOption.APPEND);
+
+        assertThat(cluster.run("stop").out()).contains("no node of " + directory + " runs");
     }
 
     @Test

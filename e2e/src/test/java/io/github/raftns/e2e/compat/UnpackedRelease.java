@@ -34,7 +34,6 @@ final class UnpackedRelease {
             "nohup",
             "readlink",
             "rm",
-            "seq",
             "setsid",
             "sleep",
             "sort",
@@ -57,8 +56,9 @@ final class UnpackedRelease {
 
     /** @param scratch an empty directory outside the checkout */
     static UnpackedRelease unpack(Path scratch, Path javaHome) throws IOException, InterruptedException {
-        String version =
-                Command.run(PROJECT + "/bin/cluster", "--version").strip().replace("cluster ", "");
+        String version = Command.run(
+                        "bash", "-c", "source \"$0/bin/lib/launch.sh\"; raftns_version", PROJECT.toString())
+                .strip();
         Path archive = PROJECT.resolve("dist/target/raftns-" + version + ".tar.gz");
         if (Files.notExists(archive)) {
             throw new IllegalStateException(archive + " is missing. Build it with 'mvn -DskipTests package'.");

@@ -71,7 +71,7 @@ class LaunchScriptsIT {
                         "io.github.raftns.namesrv.node.NodeMain",
                         "-Draft.dataDir=/a b",
                         "-p");
-        assertThat(run("cluster", "--version").out()).isEqualTo("cluster 1.2\n");
+        assertThat(run("cluster", "--version").out().lines()).contains("-Dcluster.version=1.2");
     }
 
     @Test
@@ -117,6 +117,18 @@ class LaunchScriptsIT {
         Scripts.Result result = run(Map.of("MAVEN_HOME", home + "/maven", "_JAVA_OPTIONS", "-XX:+UseZGC -Da=b"), "ns");
 
         assertThat(result.err().lines()).contains("[-Da=b]");
+    }
+
+    @Test
+    void aCheckoutThatDoesNotBuildCanStillStopItsClusterButStartsNone() throws IOException, InterruptedException {
+        Files.writeString(home.resolve("pom.xml"), "<version>1.2</version>");
+        create("maven/bin/mvn", "cli/target/raftns-cli-1.2.jar", "namesrv-raft/target/raftns-namesrv-1.2.jar");
+        Path maven = Files.writeString(home.resolve("maven/bin/mvn"), "#!/bin/sh\nexit 1\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
+        Map<String, String> variables = Map.of("MAVEN_HOME", home + "/maven", "RAFTNS_BUILD", "");
+
+        assertThat(run(variables, "cluster", "stop").out()).endsWith("ClusterMain\nstop\n");
+        assertThat(run(variables, "cluster", "start").code()).isOne();
     }
 
     @Test

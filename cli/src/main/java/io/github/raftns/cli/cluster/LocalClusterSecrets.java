@@ -1,13 +1,15 @@
-package io.github.raftns.namesrv.node;
+package io.github.raftns.cli.cluster;
 
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.PrivateFiles;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
-import io.github.raftns.store.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -51,17 +53,18 @@ final class LocalClusterSecrets {
         staging = Files.createTempDirectory(directory.getParent(), directory.getFileName() + ".new-");
     }
 
-    /** Takes the directory to create, which lies beside the working directories of the nodes. */
-    public static void main(String[] arguments) {
+    /** Creates the directory, which lies beside the working directories of the nodes. */
+    static void create(Path directory) throws CliFailure {
         try {
-            new LocalClusterSecrets(Path.of(arguments[0]).toAbsolutePath()).create();
-        } catch (IOException | GeneralSecurityException failure) {
-            System.err.println(failure);
-            System.exit(1);
+            new LocalClusterSecrets(directory).writeAll();
+        } catch (IOException failure) {
+            throw new CliFailure(directory + " cannot be created: " + FileProblems.text(failure));
+        } catch (GeneralSecurityException failure) {
+            throw new CliFailure(directory + " cannot be created: " + failure.getMessage());
         }
     }
 
-    private void create() throws IOException, GeneralSecurityException {
+    private void writeAll() throws IOException, GeneralSecurityException {
         try {
             writeCertificates();
             writeNodeTls();
@@ -69,8 +72,19 @@ final class LocalClusterSecrets {
             writePolicyAndCredentials();
             Files.move(staging, directory, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Disk.deleteTree(staging);
+            if (Files.exists(staging)) {
+                deleteStaging();
+            }
         }
+    }
+
+    private void deleteStaging() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(staging)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(staging);
     }
 
     private void writeCertificates() throws IOException, GeneralSecurityException {
@@ -113,7 +127,6 @@ final class LocalClusterSecrets {
     }
 
     private void writePolicyAndCredentials() throws IOException {
-
         Credentials broker = newKey("broker");
         Credentials operator = newKey("operator");
         Credentials admin = newKey("admin");
