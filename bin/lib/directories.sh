@@ -1,5 +1,4 @@
-# Finds a place for the files that the scripts write when the installation is read-only, and names it in a node's
-# configuration. Sourced by launch.sh.
+# Finds a place for the files that the scripts write when the installation is read-only. Sourced by launch.sh.
 #
 # shellcheck shell=bash
 
@@ -21,10 +20,4 @@ user_directory() {
     base=$HOME/$2
   fi
   printf '%s' "$base/raftns/$3"
-}
-
-# as_property PATH: prints it as the value in a properties file, where a backslash escapes and " #" starts a comment.
-as_property() {
-  local value=${1//\\/\\\\}
-  printf '%s' "${value// #/ \\#}"
 }

@@ -6,6 +6,9 @@ JAVA_VERSION_MIN=25
 # Every JVM reads these variables itself: the first two before its command line, and the last one after it.
 JVM_VARIABLES=(JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS)
 COLLECTOR_FLAG='-XX:\+Use(G1|Z|Serial|Parallel|Shenandoah)GC'
+# These flags read or write a class archive. In the JVM's own variables they are meant for another program, whose
+# archive fits no JVM of raftns and must not be overwritten by one.
+ARCHIVE_FLAG='-Xshare:(auto|on)|-XX:[-+]?(AOT|AutoCreateShared|SharedArchiveFile|[A-Za-z]+ClassList|ArchiveClasses).*'
 # The libraries need these flags in every raftns JVM, and the further ones in a node.
 LIBRARY_FLAGS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 # shellcheck disable=SC2034 # for launch.sh and recording.sh
@@ -82,9 +85,10 @@ inherits() {
   ((${#taken[@]} > 0)) && [[ ${taken[-1]} =~ ^($1)$ ]]
 }
 
-# drop_server_flags: removes the collector and the initial sizes of the heap from the JVM's own variables. They are meant
-# for a server, and a tool's JVM refuses them beside its own collector and small heap.
+# drop_server_flags: removes the collector, the initial sizes of the heap and the class archive from the JVM's own
+# variables. They are meant for a server, and a tool's JVM refuses them beside its own.
 drop_server_flags() {
+  take_flags "$ARCHIVE_FLAG" "${JVM_VARIABLES[@]}"
   take_flags "$COLLECTOR_FLAG|(-Xm[ns]|-XX:((Initial|Min|SoftMax)Heap|(Max)?New)Size=)[[:alnum:]]+" "${JVM_VARIABLES[@]}"
 }
 
@@ -94,6 +98,7 @@ user_flags() {
   local name flag collector=-XX:+UseG1GC # on a single core the JVM would take one with long pauses
   local -a flags taken
   users=()
+  take_flags "$ARCHIVE_FLAG" "${JVM_VARIABLES[@]}"
   take_flags "$COLLECTOR_FLAG" "${JVM_VARIABLES[@]}"
   ((${#taken[@]} == 0)) || collector=${taken[-1]}
   for name in JAVA_OPT JAVA_OPT_EXT RAFTNS_JAVA_OPTS; do

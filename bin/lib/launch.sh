@@ -25,7 +25,8 @@ die() {
 [[ $RAFTNS_HOME != *:* ]] || die "Java cannot load classes from a path with a colon; move or rename $RAFTNS_HOME"
 
 # In the C locale, which services and containers often have, Java cannot open a path with characters outside ASCII.
-if [[ $RAFTNS_HOME${HOME:-}$PWD$* == *[![:ascii:]]* && ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} =~ ^(C|POSIX)$ ]]; then
+if [[ $RAFTNS_HOME${HOME:-}${XDG_STATE_HOME:-}${XDG_CACHE_HOME:-}$PWD$* == *[![:ascii:]]* &&
+  ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} =~ ^(C|POSIX)$ ]]; then
   export LC_ALL=C.UTF-8
 fi
 
@@ -41,6 +42,9 @@ else
 fi
 
 NS_MAIN=io.github.raftns.cli.NsMain
+NODE_MAIN=io.github.raftns.namesrv.node.NodeMain
+# A JVM accepts a node's class archive only if it has these flags, as the one that recorded it had.
+COMPILER_FLAGS=@$RAFTNS_HOME/bin/lib/compilers.jvm
 
 # ns_command: sets NS to the command line that runs ns. Call drop_server_flags before running it.
 ns_command() {
@@ -54,7 +58,7 @@ ns_command() {
   # shellcheck disable=SC2034 # for the caller
   NS=(
     "$JAVA" "${LIBRARY_FLAGS[@]}" "${archive_flags[@]}"
-    -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx512m -XX:+ExitOnOutOfMemoryError
+    -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m -XX:+ExitOnOutOfMemoryError
     -cp "$classpath" "$NS_MAIN"
   )
 }
@@ -68,7 +72,8 @@ node_command() {
   sizing_flags "$1" "${users[@]}"
   if [[ -z $classpath ]]; then
     node_jars
-    use_class_archive "$NODE_ARCHIVE" || archive_flags=(-Draftns.lacksClassArchive=true) # the node logs it
+    use_class_archive "$NODE_ARCHIVE" "${users[@]}" ||
+      archive_flags=(-Draftns.lacksClassArchive=true) # the node logs it
   fi
   # HotSpot suspends threads by SIGUSR2, which JRaft takes for its dumps: a flight recording would see no Java code,
   # and have JRaft write a dump for each sample
@@ -81,12 +86,12 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
-    "@$RAFTNS_HOME/bin/lib/compilers.jvm"
+    "$COMPILER_FLAGS"
     "${processor_flags[@]}"
     "${archive_flags[@]}"
     "${users[@]}"
     "${heap_size_flags[@]}"
     -cp "$classpath"
-    "${RAFTNS_NODE_MAIN:-io.github.raftns.namesrv.node.NodeMain}"
+    "${RAFTNS_NODE_MAIN:-$NODE_MAIN}"
   )
 }

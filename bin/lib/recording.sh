@@ -1,5 +1,7 @@
-# Records the archives that class-archive.sh finds, and unpacks the native libraries beside the node's. Sourced by
-# launch.sh. Every function needs find_java first.
+# Records the archives that class-archive.sh finds. Sourced by launch.sh. Every function needs find_java first.
+#
+# The JVM records what one node and a few commands of ns use. It could also write an archive when a program ends
+# (-XX:+AutoCreateSharedArchive), but that delays a node's stop by seconds, and ns starts a tenth later from it.
 #
 # shellcheck shell=bash
 
@@ -35,87 +37,67 @@ write_class_path() {
   printf '"%s"\n' "${joined//\"/\\\"}" > "$2"
 }
 
-# write_training_configurations DIRECTORY PORT: writes 1.properties and 2.properties for a cluster on loopback.
-write_training_configurations() {
-  local node
-  for node in 1 2; do
-    cat > "$1/$node.properties" << END || return
-listenPort=$(($2 + 3 * node - 3))
-bindAddress=127.0.0.1
-raft.clusterId=00000000-0000-0000-0000-000000000001
-raft.nodeId=$node
-raft.peers=1=127.0.0.1:$2:$(($2 + 1)),2=127.0.0.1:$(($2 + 3)):$(($2 + 4))
-raft.profile=fast
-raft.dataDir=$(as_property "$1/data-$node")
-raft.httpPort=$(($2 + 3 * node - 1))
-END
-  done
-}
-
-# start_recording_jvm LOG ARGUMENT...: starts a JVM in the background.
+# start_recording_jvm MODE PREFIX ARGUMENT...: starts a JVM in the background, on the jars in PREFIX.path. It records or
+# reads PREFIX.conf, and prints to PREFIX.log. The archive gets no profiles, because compiling by them makes a start
+# slower on two cores, and no machine code, because an image may run on another processor.
 start_recording_jvm() {
-  timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" -XX:+UseG1GC -Xmx256m -XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=2 \
-    "${@:2}" > "$1" 2>&1 &
+  timeout -k "$RECORDING_SECONDS_MAX" "$RECORDING_SECONDS_MAX" "$JAVA" -XX:+UseG1GC -Xmx256m -XX:TieredStopAtLevel=1 \
+    -XX:ActiveProcessorCount=2 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching \
+    '-Xlog:aot*=error' "-XX:AOTMode=$1" "-XX:AOTConfiguration=$2.conf" -XX:-CreateCoredumpOnCrash \
+    -cp "@$2.path" "${@:3}" > "$2.log" 2>&1 &
 }
 
-# fail_recording EXIT_CODE LOG
+# fail_recording EXIT_CODE PREFIX
 fail_recording() {
   local why
   case $1 in
     124) why="it took more than $RECORDING_SECONDS_MAX s" ;;
     137) why='it was killed, for lack of memory or time' ;;
-    *) why=$(tail -n 1 "$2") ;;
+    *) why=$(grep -v -e 'AOTConfiguration recorded' -e '^[[:space:]]' "$2.log" | tail -n 1) || true ;;
   esac
-  [[ $why != *TimeoutException ]] || why='the machine was too busy; run bin/record-classes when it is idle'
   die "no class archive was recorded, so nodes start more slowly: $why"
 }
 
-# run_recording_jvm LOG ARGUMENT...: waits for the JVM in a way that a signal can interrupt.
+# run_recording_jvm MODE PREFIX ARGUMENT...: waits for the JVM in a way that a signal can interrupt.
 run_recording_jvm() {
   start_recording_jvm "$@"
-  wait $! || fail_recording $? "$1"
+  wait $! || fail_recording $? "$2"
 }
 
-# list_classes DIRECTORY: lists in node.list the classes of a training run, which ends with a restart of its two nodes,
-# and in ns.list those of "ns status" on these nodes. The run also unpacks the native libraries into "native".
-list_classes() {
-  local port=$((30000 + RANDOM % 2700)) training # below the ports of outgoing connections, above those of clusters
-  write_training_configurations "$1" "$port" && : > "$1/log" && : > "$1/tls.properties" || exit
-  run_recording_jvm "$1/ns.log" "${LIBRARY_FLAGS[@]}" -cp "@$1/ns.path" "$NS_MAIN" keygen "$1/cluster.pem"
-  start_recording_jvm "$1/log" "${NODE_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/node.list" -cp "@$1/node.path" \
-    "-Dtls.config.file=$1/tls.properties" io.github.raftns.namesrv.node.CdsTrainingRun "$1/native" "$1"/{1,2}.properties
-  training=$!
-  until (($(grep -c 'boot success' "$1/log") == 2)); do
-    if ! kill -0 "$training" 2> /dev/null; then
-      wait "$training" || fail_recording $? "$1/log"
-      fail_recording 0 "$1/log"
+# train PORT: runs a node on loopback and NsTraining against it, which leaves node.conf and ns.conf in the working
+# directory. The node has a cluster key, as one with peers does.
+train() {
+  local node
+  "$JAVA" -XX:+UseG1GC -Xmx256m -cp @ns.path "$NS_MAIN" keygen > ns.log 2>&1 || fail_recording $? ns
+  cat > node.properties << END || exit
+listenPort=$1
+bindAddress=127.0.0.1
+raft.clusterId=00000000-0000-0000-0000-000000000001
+raft.nodeId=1
+raft.peers=1=127.0.0.1:$1:$(($1 + 1))
+raft.httpPort=$(($1 + 2))
+raft.dataDir=data
+END
+  : > tls.properties && : > node.log || exit
+  start_recording_jvm record node "${NODE_FLAGS[@]}" "$COMPILER_FLAGS" -Dtls.config.file=tls.properties \
+    "$NODE_MAIN" -c node.properties
+  node=$!
+  until grep -q 'boot success' node.log; do # before that, the port may be that of another server
+    if ! kill -0 "$node" 2> /dev/null; then
+      wait "$node" || fail_recording $? node
+      fail_recording 0 node
     fi
     sleep 0.2
   done
-  run_recording_jvm "$1/ns.log" "${LIBRARY_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/ns.list" -cp "@$1/ns.path" \
-    "$NS_MAIN" brokers --address "127.0.0.1:$port" --timeout 40s
-  kill "$training"
-  wait "$training" || (($? == 143)) || fail_recording 1 "$1/log"
-}
-
-# dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. The JVM may crash on a lambda
-# (JDK-8356324), so a dump that fails is repeated without the lambdas.
-dump_classes() {
-  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
-    "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
-  # An @cp line makes the JVM link a class. Once linked, picocli's classes of Java 5 are left out of the archive.
-  grep -v '^@cp picocli/' "$1.list" > "$1.kept" || exit
-  start_recording_jvm "${dump[@]}"
-  if ! wait $!; then
-    printf 'the JVM could not archive the lambdas; trying without them ...\n' >&2
-    grep -v -e '^@cp picocli/' -e '^@lambda-proxy ' "$1.list" > "$1.kept" || exit
-    run_recording_jvm "${dump[@]}"
-  fi
+  run_recording_jvm record ns "${LIBRARY_FLAGS[@]}" io.github.raftns.cli.NsTraining \
+    "127.0.0.1:$1" "127.0.0.1:$(($1 + 2))"
+  kill "$node"
+  wait "$node" || (($? == 143)) || fail_recording 1 node
 }
 
 # install_archive PREFIX ARCHIVE INPUTS: renames the files, because a running JVM may have mapped the former ones.
 install_archive() {
-  rm -f "$2.of" && mv -f "$1.jsa" "$2" && mv -f "$1.path" "$2.path" && describe_archive "$2" "$3" > "$2.of"
+  rm -f "$2.of" && mv -f "$1.aot" "$2" && mv -f "$1.path" "$2.path" && describe_archive "$2" "$3" > "$2.of"
 }
 
 # remove_former_caches PLACE: if that is in the user's cache, links it to this installation, and removes the caches of
@@ -132,7 +114,7 @@ remove_former_caches() {
 }
 
 # record_class_archives: records the archives unless they fit, and prints the path of the node's. It sets the shell's
-# EXIT trap, and holds a lock until then.
+# EXIT trap and working directory, and holds a lock until then.
 record_class_archives() {
   local classpath node_jars node_place node_inputs ns_place ns_inputs lock
   node_jars
@@ -141,6 +123,7 @@ record_class_archives() {
   if ! node_place=$(recording_place "$node_jars") || ! ns_place=$(recording_place "$classpath"); then
     die "no class archive was recorded: you can write neither a cache nor $RAFTNS_HOME; run this as that folder's owner"
   fi
+  umask o-w # see is_trusted
   mkdir -p "$node_place" "$ns_place" && exec {lock}< "$node_place" && flock "$lock" || exit
   node_inputs=$(archive_inputs "$node_jars") ns_inputs=$(archive_inputs "$classpath")
   if ! was_recorded "$node_place/$NODE_ARCHIVE" "$node_inputs" || ! was_recorded "$ns_place/$NS_ARCHIVE" "$ns_inputs"; then
@@ -152,14 +135,13 @@ record_class_archives() {
     # These configure the caller's node and ns, and name their data, peers, keys, log and supervisor.
     unset "${!RAFTNS_@}" "${!NS_TLS@}" NS_CREDENTIALS NS_TOKEN_FILE NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
     drop_server_flags
-    rm -rf "$home" && mkdir "$home" || exit
-    write_class_path "$node_jars" "$home/node.path" && write_class_path "$classpath" "$home/ns.path" || exit
-    list_classes "$home"
-    dump_classes "$home/node" "${NODE_FLAGS[@]}"
-    dump_classes "$home/ns" "${LIBRARY_FLAGS[@]}"
-    rm -rf "$node_place/$NODE_ARCHIVE".{of,native} && mv "$home/native" "$node_place/$NODE_ARCHIVE.native" &&
-      install_archive "$home/node" "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
-      install_archive "$home/ns" "$ns_place/$NS_ARCHIVE" "$ns_inputs" || exit
+    rm -rf "$home" && mkdir "$home" && cd "$home" || exit
+    write_class_path "$node_jars" node.path && write_class_path "$classpath" ns.path || exit
+    train $((30000 + RANDOM % 2700)) # below the ports of outgoing connections, above those of clusters
+    run_recording_jvm create node "${NODE_FLAGS[@]}" "$COMPILER_FLAGS" -XX:AOTCache=node.aot
+    run_recording_jvm create ns "${LIBRARY_FLAGS[@]}" -XX:AOTCache=ns.aot
+    install_archive node "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
+      install_archive ns "$ns_place/$NS_ARCHIVE" "$ns_inputs" || exit
   fi
   printf '%s\n' "$node_place/$NODE_ARCHIVE"
 }

@@ -97,7 +97,7 @@ class ArchitectureTest {
             new Library("ch.qos.logback..", "the log of a process", in("namesrv.node", "rpc.log")),
             new Library("org.apache.commons.io..", "byte-order marks", simpleName("FileText")),
             new Library("org.yaml.snakeyaml..", "key files", in("cli.command")),
-            new Library("picocli..", "command lines", in("namesrv.node", "cli", "cli.command..")));
+            new Library("picocli..", "command lines", in("namesrv.node", "cli", "cli.cluster", "cli.command..")));
 
     @Test
     void everyClassOfTheNodeIsInALayerAndUsesNoneAboveIt() {
@@ -256,7 +256,11 @@ class ArchitectureTest {
 
     @Test
     void theCommandLineUsesOnlyThePublicPackagesOfTheClient() {
-        forbid(in("cli.."), in("client..").and(not(in("client", "client.[api|proxy]"))));
+        forbid(
+                in("cli.."),
+                in("client..")
+                        .and(not(in("client", "client.[api|proxy]")))
+                        .and(not(nameMatching(".*\\.Broker(Profile|Registration)")))); // the manual shows these too
     }
 
     @Test
@@ -357,6 +361,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(
                         ROOT + "namesrv.node",
                         ROOT + "cli",
+                        ROOT + "cli.cluster",
                         ROOT + "cli.command..",
                         ROOT + "bench..",
                         ROOT + "lab..",

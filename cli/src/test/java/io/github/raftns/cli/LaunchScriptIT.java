@@ -140,13 +140,10 @@ class LaunchScriptIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "echo cl > classes.jsa",
-                "echo clashes > classes.jsa",
-                "echo jams > classes.jsa.path",
-                "echo library > classes.jsa.native/a.so",
-                "echo more > classes.jsa.native/b.so",
-                "rm -r classes.jsa.native",
-                "head -c 64 /dev/zero > classes.jsa.of",
+                "echo cl > node.aot",
+                "echo clashes > node.aot",
+                "echo jams > node.aot.path",
+                "head -c 64 /dev/zero > node.aot.of",
                 "touch -d 2001-01-01 \"$RAFTNS_HOME/lib/a.jar\""
             })
     void anArchiveThatIsDamagedOrOutOfDateIsNotUsed(String change, @TempDir Path directory) throws Exception {
@@ -155,18 +152,42 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "1, ., ignored",
-        "1, classes.jsa, ignored",
-        "1, classes.jsa.path, ignored",
-        "1, classes.jsa.native/a.so, ignored",
-        "0, . classes.jsa*, used"
-    })
+    @CsvSource({"1, ., ignored", "1, node.aot, ignored", "1, node.aot.path, ignored", "0, . node.aot*, used"})
     @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root changes an owner")
     void theCacheOfAnotherUserIsNotUsed(int place, String files, String outcome, @TempDir Path directory)
             throws Exception {
         assertThat(run(withArchiveIn(place, directory) + "try_archive; chown 65534 " + files + "; try_archive"))
                 .containsExactly("used", outcome);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".", "node.aot"})
+    void aCacheThatAnyoneMayWriteIsNotUsed(String file, @TempDir Path directory) throws Exception {
+        assertThat(run(withArchiveIn(1, directory) + "try_archive; chmod o+w " + file + "; try_archive"))
+                .containsExactly("used", "ignored");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RAFTNS_JAVA_OPTS=-Xshare:auto, 0",
+        "RAFTNS_JAVA_OPTS=-XX:SharedArchiveFile=own.jsa, 0",
+        "JAVA_OPT=-XX:AOTCache=own.aot, 0",
+        "RAFTNS_JAVA_OPTS=@flags, 0",
+        "JDK_JAVA_OPTIONS=@flags, 0",
+        "JAVA_TOOL_OPTIONS=-Xshare:off, 0",
+        "JAVA_TOOL_OPTIONS=-XX:AOTCache=shop.aot, 1",
+        "_JAVA_OPTIONS='-Xshare:auto -XX:DumpLoadedClassList=shop.list', 1",
+        "RAFTNS_JAVA_OPTS=-Dmail=a@b, 1"
+    })
+    void aNodeNeverGetsItsArchiveTogetherWithAnother(String variable, int archives, @TempDir Path directory)
+            throws Exception {
+        List<String> lines = run("export " + variable + "; " + withArchiveIn(0, directory) + """
+                unset RAFTNS_NODE_CLASSPATH; node_jars() { classpath=$jars; }
+                node_command 1g; printf '%s\\n' "${NODE[@]}" "${JAVA_TOOL_OPTIONS:-}" "${_JAVA_OPTIONS:-}"
+                """);
+
+        assertThat(lines).filteredOn(line -> line.endsWith("/node.aot")).hasSize(archives);
+        assertThat(lines).noneMatch(line -> line.contains("shop.") || line.contains("lacksClassArchive"));
     }
 
     @Test
@@ -245,10 +266,10 @@ class LaunchScriptIT {
         return SOURCE + "RAFTNS_HOME='" + directory + "' place=" + place + """
                 ; XDG_CACHE_HOME=$RAFTNS_HOME/cache jars="$RAFTNS_HOME/lib/a.jar:$RAFTNS_HOME/lib/*"
                 find_java; archive_places "$jars"; mkdir -p "${places[@]}"; touch "$RAFTNS_HOME/lib/a.jar"
-                cd "${places[place]}"; mkdir classes.jsa.native
-                echo classes > new.jsa; echo jars > new.path; echo LIBRARY > classes.jsa.native/a.so
-                install_archive new "$PWD/classes.jsa" "$(archive_inputs "$jars")"
-                try_archive() { classpath=$jars; use_class_archive classes.jsa && echo used || echo ignored; }
+                cd "${places[place]}"
+                echo classes > new.aot; echo jars > new.path
+                install_archive new "$PWD/node.aot" "$(archive_inputs "$jars")"
+                try_archive() { classpath=$jars; use_class_archive node.aot && echo used || echo ignored; }
                 """;
     }
 

@@ -21,7 +21,7 @@ final class InstallationTest {
     void readWhatTheScriptHasPrepared() throws IOException {
         Files.write(
                 directory.resolve("node-command"),
-                List.of("java", "-XX:SharedArchiveFile=a", "-Xmx512m", "-Xms32m", "-cp", "node.jar", "Main"));
+                List.of("java", "-XX:AOTCache=a", "-Xmx512m", "-Xms32m", "-cp", "node.jar", "Main"));
         Files.write(
                 directory.resolve("node-command-without-archive"),
                 List.of("java", "-Xmx512m", "-Xms32m", "-cp", "*", "Main"));
@@ -33,7 +33,7 @@ final class InstallationTest {
 
     @Test
     void aNodeKeepsTheInitialHeapAndTheEnvironmentOfItsScript() {
-        assertThat(installation.nodeFlags()).containsExactly("-XX:SharedArchiveFile=a", "-Xms32m");
+        assertThat(installation.nodeFlags()).containsExactly("-XX:AOTCache=a", "-Xms32m");
         assertThat(installation.nodeWrapper()).containsExactly("setpriv", "env", "MALLOC_ARENA_MAX=2");
         assertThat(installation.wrapper()).containsExactly("setpriv");
     }

@@ -107,7 +107,7 @@ final class InstallPageE2E {
         run(commands("The class archive"));
         run("systemctl restart raftns");
 
-        assertThat(mappedFiles()).containsPattern("/var/cache/raftns/\\d+/classes\\.jsa\n");
+        assertThat(mappedFiles()).containsPattern("/var/cache/raftns/\\d+/node\\.aot\n");
     }
 
     private static String commands(String heading) throws IOException {

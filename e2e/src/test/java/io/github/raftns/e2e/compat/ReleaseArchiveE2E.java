@@ -18,12 +18,16 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.Disk;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.Processes;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -302,16 +306,11 @@ final class ReleaseArchiveE2E {
         start(1, FreePorts.clusterBase(1));
 
         assertThat(linesOnTheArchive()).singleElement().asString().contains("event=no-class-archive");
-        assertThat(ProcessHandle.allProcesses()
-                        .map(process -> process.info().commandLine().orElse("")))
-                .filteredOn(command -> command.contains(scratch.toString()))
-                .singleElement()
-                .asString()
-                .contains("NodeMain");
+        assertThat(commandsInScratch()).singleElement().asString().contains("NodeMain");
     }
 
     @Test
-    void aDamagedArchiveOrLibraryIsIgnoredUntilTheNextRecordingReplacesIt() throws Exception {
+    void aDamagedArchiveIsIgnoredUntilTheNextRecordingReplacesIt() throws Exception {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
         Path archive = record(Map.of("_JAVA_OPTIONS", "-XX:+UseParallelGC -Xms600m"));
         assertThat(archive).startsWith(release.home().resolve(".cache/raftns"));
@@ -321,18 +320,13 @@ final class ReleaseArchiveE2E {
         start(1, FreePorts.clusterBase(1));
         assertThat(mappedFiles()).doesNotContain(archive.toString());
 
-        Files.write(archive, whole);
-        for (Path library : Disk.list(Path.of(archive + ".native"))) {
-            overwriteAPage(library);
-        }
+        Files.write(archive, Arrays.copyOf(whole, whole.length / 2));
         succeeds("cluster", "restart", "1");
         assertThat(mappedFiles()).doesNotContain(archive.toString());
 
         assertThat(record(Map.of())).isEqualTo(archive);
         succeeds("cluster", "restart", "1");
-        assertThat(mappedFiles())
-                .contains(archive + "\n", archive + ".native/librocksdbjni", archive + ".native/libnetty")
-                .doesNotContain("raftns-rocksdb");
+        assertThat(mappedFiles()).contains(archive + "\n");
         assertThat(linesOnTheArchive()).hasSize(2);
         assertThat(succeeds("record-classes")).isEqualTo(archive + "\n");
     }
@@ -341,11 +335,14 @@ final class ReleaseArchiveE2E {
     void bothArchivesAreUsedUntilAJarChanges() throws Exception {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
         Path archive = record(Map.of("RAFTNS_RAFT_NODE_ID", "other"));
-        start(1, FreePorts.clusterBase(1));
+        assertThat(commandsInScratch()).isEmpty();
+        int port = FreePorts.clusterBase(1);
+        start(1, port);
         assertThat(mappedFiles()).contains(archive + "\n");
-        assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
+        Map<String, String> logsClasses = Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load");
+        assertThat(release.run(logsClasses, "ns", "status", "--json", "-n", "127.0.0.1:" + port)
                         .out())
-                .contains("NsMain source: shared objects file", "picocli.CommandLine source: shared objects file");
+                .contains("NsMain source: shared objects file", "JsonGenerator source: shared objects file");
 
         Files.setLastModifiedTime(
                 release.directory().resolve("lib/raftns-store-" + release.version() + ".jar"), FileTime.fromMillis(0));
@@ -353,6 +350,68 @@ final class ReleaseArchiveE2E {
 
         assertThat(mappedFiles()).doesNotContain(archive.toString());
         assertLogsAreHealthy(1);
+    }
+
+    @Test
+    void nsAndANodeStartWhereTheJvmsVariablesNameTheArchiveOfAnotherProgram() throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        record(Map.of());
+        Path foreign = Files.writeString(release.home().resolve("shop.aot"), "of another program");
+        Files.setPosixFilePermissions(foreign, PosixFilePermissions.fromString("rw-rw-rw-"));
+
+        for (String flags : List.of(
+                "-XX:AOTCache=" + foreign + " -XX:AOTMode=on",
+                "-XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=" + foreign,
+                "-Xshare:off",
+                "-XX:+UseZGC",
+                "--add-modules=java.instrument")) {
+            for (String script : List.of("ns", "mqnamesrv")) {
+                Scripts.Result result = release.run(Map.of("JAVA_TOOL_OPTIONS", flags), script, "--version");
+
+                assertThat(result.out())
+                        .as("%s with %s", script, flags)
+                        .contains(release.version())
+                        .hasLineCount(1);
+            }
+        }
+        assertThat(foreign).hasContent("of another program");
+    }
+
+    @Test
+    void aPortThatIsTakenEndsARecordingWithTheNodesOwnWords() throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        try (ServerSocket taken = new ServerSocket(FreePorts.one(), 1, InetAddress.getLoopbackAddress())) {
+            String port = Integer.toString(taken.getLocalPort());
+            String script = """
+                    source "$0/bin/lib/launch.sh"; find_java
+                    node_jars; write_class_path "$classpath" node.path; cp node.path ns.path; train "$1"
+                    """;
+
+            Scripts.Result result = new Scripts(scratch)
+                    .run(Processes.builder(
+                            "bash", "-c", script, release.directory().toString(), port));
+
+            assertThat(result.code()).isOne();
+            assertThat(result.err())
+                    .contains("no class archive was recorded", port)
+                    .hasLineCount(1);
+        }
+    }
+
+    private List<String> commandsInScratch() {
+        return ProcessHandle.allProcesses()
+                .filter(this::worksInScratch)
+                .map(process -> process.info().commandLine().orElse(""))
+                .toList();
+    }
+
+    private boolean worksInScratch(ProcessHandle process) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc", Long.toString(process.pid()), "cwd"))
+                    .startsWith(scratch);
+        } catch (IOException endedOrOfAnotherUser) {
+            return false;
+        }
     }
 
     private static String prose(Path page) throws IOException {

@@ -67,7 +67,7 @@ final class ImageE2E {
     void itServesWithStocksCommandAnotherUserAndNothingExecutableOutsideItsVolume() throws Exception {
         shell.run("""
         docker run -d --name raftns --user 4711:0 --read-only --tmpfs /tmp:noexec --cap-drop ALL \\
-          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m -Djava.library.path=/none' \\
+          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m' \\
           -e RAFTNS_RAFT_HTTP_PORT=0 --add-host docker-host:127.0.0.2 \\
           -e RAFTNS_RAFT_PEERS=1=docker-host:9876:19876 -e RAFTNS_RAFT_BIND_ADDRESS=127.0.0.1 $1 sh mqnamesrv
         """, image);
@@ -76,7 +76,7 @@ final class ImageE2E {
         assertThat(shell.run("docker exec raftns ns status --wait")).contains("LEADER");
         assertThat(shell.run("docker exec raftns grep /var/lib/raftns /proc/1/maps"))
                 .contains("data/raftns-rocksdb", "data/libnetty_");
-        assertThat(shell.run("docker exec raftns cat /proc/1/maps")).contains("lib/classes.jsa");
+        assertThat(shell.run("docker exec raftns cat /proc/1/maps")).contains("lib/node.aot");
     }
 
     @Test
@@ -86,7 +86,7 @@ final class ImageE2E {
         shell.run("""
         docker build --quiet --tag $1 - << 'END'
         FROM eclipse-temurin:25-jre-noble
-        ENV _JAVA_OPTIONS=-XX:SharedArchiveConfigFile=/missing
+        ENV _JAVA_OPTIONS=-Xshare:off
         END
         """, base);
 

@@ -16,42 +16,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Builds the requests of a made-up broker, for the warm-up and the CDS training run. Immutable.
+ * Builds the registration of a made-up broker, for the warm-up. Immutable.
  *
  * @param topics the number of its topics
  */
 record SyntheticBroker(int topics) {
     private static final String NAME = "raftns-warm-up";
 
-    /** Returns a {@code REGISTER_BROKER} request with the whole topic table. */
-    OutgoingRequest registration() {
-        return registration(fields());
-    }
-
-    /** Returns the same broker with one more topic. */
-    SyntheticBroker grown() {
-        return new SyntheticBroker(topics + 1);
-    }
-
     /** Returns a registration with a wrong checksum, which a node reads completely and then refuses. */
     OutgoingRequest damagedRegistration() {
         SortedMap<String, String> fields = fields();
         fields.put("bodyCrc32", "1");
-        return registration(fields);
-    }
-
-    OutgoingRequest unregistration() {
-        return OutgoingRequest.of(RequestCode.UNREGISTER_BROKER, fields());
-    }
-
-    TopicName topic(int number) {
-        return new TopicName(NAME + "-%05d".formatted(number));
-    }
-
-    private OutgoingRequest registration(SortedMap<String, String> fields) {
         List<ReportedTopic> reported = new ArrayList<>(topics);
         for (int i = 0; i < topics; i++) {
-            reported.add(new ReportedTopic(new TopicConfig(topic(i), 8, 8, new Permission(6), 0), null));
+            TopicName topic = new TopicName(NAME + "-%05d".formatted(i));
+            reported.add(new ReportedTopic(new TopicConfig(topic, 8, 8, new Permission(6), 0), null));
         }
         TopicTable table = new TopicTable(new DataVersion(0, topics, topics), reported, FilterServers.of(List.of()));
         return OutgoingRequest.of(RequestCode.REGISTER_BROKER, fields, RegistrationBodyEncoder.encode(table));

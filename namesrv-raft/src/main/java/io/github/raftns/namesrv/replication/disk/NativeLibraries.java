@@ -2,37 +2,15 @@ package io.github.raftns.namesrv.replication.disk;
 
 import io.github.raftns.store.rocksdb.RocksLibrary;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Provides the native libraries of RocksDB and Netty. The start script puts the output of {@link #unpackInto} on the
- * library path. Otherwise RocksDB and Netty unpack their library at each start, and delete the file once it is loaded.
- */
-public final class NativeLibraries {
+/** Finds a place for the native libraries of RocksDB and Netty, which both unpack at each start and then delete. */
+final class NativeLibraries {
     private static final long LIBRARY_BYTES = 20L << 20;
 
     private NativeLibraries() {}
-
-    /** Copies the libraries out of their jars, under the names that both look for on the library path. */
-    public static void unpackInto(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        for (String resource : List.of(
-                RocksLibrary.resourceName(),
-                "META-INF/native/libnetty_transport_native_epoll_x86_64.so",
-                "META-INF/native/libnetty_transport_native_epoll_aarch_64.so")) {
-            try (InputStream library = NativeLibraries.class.getClassLoader().getResourceAsStream(resource)) {
-                if (library == null) {
-                    throw new NoSuchFileException(resource, null, "no jar on the class path holds it");
-                }
-                Files.copy(library, directory.resolve(Path.of(resource).getFileName()));
-            }
-        }
-    }
 
     /**
      * Lets the libraries be unpacked into the data directory or into shared memory, if the temporary directory is full,
