@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
@@ -63,7 +64,7 @@ import picocli.CommandLine.ScopeType;
         description = "Administers a raftns cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        versionProvider = VersionFromJar.class,
+        versionProvider = NsMain.VersionFromJar.class,
         synopsisSubcommandLabel = "COMMAND",
         abbreviateSynopsis = true,
         commandListHeading = "%nCommands:%n",
@@ -193,5 +194,16 @@ public final class NsMain extends NsContext {
 
     private static <T> CommandLine.ITypeConverter<T> choiceOf(T[] choices) {
         return text -> Converters.converted(text, name -> Converters.oneOf(name, choices));
+    }
+
+    /** Reads the version that the build wrote into the jar. */
+    static final class VersionFromJar implements IVersionProvider {
+        VersionFromJar() {}
+
+        @Override
+        public String[] getVersion() {
+            String version = NsMain.VersionFromJar.class.getPackage().getImplementationVersion();
+            return new String[] {"ns " + (version == null ? "(not run from its jar)" : version)};
+        }
     }
 }

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -205,6 +207,23 @@ public final class Server implements AutoCloseable {
             lab.close();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Measures the live heap of another JVM on this machine, by its class histogram. */
+    private static final class LiveHeap {
+        private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)$", Pattern.MULTILINE);
+
+        private LiveHeap() {}
+
+        /** Returns the bytes of all objects after a full collection. */
+        static long of(long pid) throws InterruptedException {
+            String histogram = Command.jcmd(pid, "GC.class_histogram");
+            Matcher total = TOTAL.matcher(histogram);
+            if (!total.find()) {
+                throw new IllegalStateException("jcmd printed no heap size for process " + pid + ": " + histogram);
+            }
+            return Long.parseLong(total.group(1));
         }
     }
 }

@@ -1,14 +1,21 @@
 package io.github.raftns.client.watch;
 
+import io.github.raftns.client.api.Answer;
+import io.github.raftns.client.api.Freshness;
+import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteWatch;
 import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Manages all watches of one client over one connection. Any thread. */
@@ -101,5 +108,13 @@ public final class RouteWatches implements AutoCloseable {
     public void close() {
         all().forEach(Subscription::close);
         timeoutCheck.cancel();
+    }
+
+    /** Looks up the routes of many topics in one call. Any thread. */
+    @FunctionalInterface
+    public interface RouteLookup {
+        /** @return the routes of those that have one; fails with {@code NameServerException} */
+        CompletableFuture<Answer<SortedMap<String, Route>>> lookUp(
+                Collection<TopicName> topics, Freshness freshness, Duration timeout);
     }
 }

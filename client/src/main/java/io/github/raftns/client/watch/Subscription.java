@@ -6,6 +6,7 @@ import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteUpdate;
 import io.github.raftns.client.api.RouteWatch;
+import io.github.raftns.client.watch.RouteWatches.RouteLookup;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.Timers;

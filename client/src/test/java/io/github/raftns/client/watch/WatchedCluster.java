@@ -10,6 +10,7 @@ import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.client.cluster.DedicatedConnection;
+import io.github.raftns.client.watch.RouteWatches.RouteLookup;
 import io.github.raftns.rpc.client.RequestAnswerer;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;

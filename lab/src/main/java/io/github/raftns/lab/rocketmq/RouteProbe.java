@@ -19,4 +19,13 @@ public final class RouteProbe {
         String[] words = line.split(" ", 3);
         return new RouteAnswer(words[0].equals("ROUTE"), Long.parseLong(words[1]), words[2]);
     }
+
+    /**
+     * Holds the result of a {@link RouteProbe}'s one lookup.
+     *
+     * @param found whether there was a route
+     * @param elapsedMillis of the lookup alone, without the start of its JVM
+     * @param detail the queues, or the reason
+     */
+    public record RouteAnswer(boolean found, long elapsedMillis, String detail) {}
 }

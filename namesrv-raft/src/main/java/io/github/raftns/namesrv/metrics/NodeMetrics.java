@@ -260,4 +260,57 @@ public final class NodeMetrics {
     static String labelValue(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
+
+    /** Labels the leader's response to a heartbeat that this node could not acknowledge by itself. */
+    public enum ConfirmationResult {
+        /** The broker is still registered. */
+        STANDS,
+        /** The registration is gone, and the broker is made to register again. */
+        GONE,
+        /** The leader did not respond in time. */
+        NO_WORD
+    }
+
+    /** Labels a change in the progress of a thread that the watchdog checks. */
+    public enum Progress {
+        /** It has made no progress for too long. */
+        STUCK,
+        /** It makes progress again. */
+        MOVING
+    }
+
+    /** Labels the result of a {@code REGISTER_BROKER} request on the node that received it. */
+    public enum RegistrationResult {
+        /** Recognised as unchanged by its fingerprint; not parsed, and nothing is written to the log. */
+        RENEWAL_RECOGNISED,
+        /** Parsed and found to be unchanged; nothing is written to the log. */
+        RENEWAL_PARSED,
+        /** Applied. */
+        CHANGED,
+        /** Invalid or unreadable, and refused. */
+        REFUSED,
+        /** It failed, for example because of a timeout, a missing leader or overload. */
+        FAILED
+    }
+
+    /** Classifies the free disk space of the data directory. */
+    public enum SpaceLevel {
+        ENOUGH,
+        /** An operator should act; the node still works normally. */
+        LOW,
+        /** The node gives its leadership up and says that it is not ready; it goes on answering lookups. */
+        SHORT
+    }
+
+    /** Labels the kind of a message to a client that watches routes. */
+    public enum WatchMessage {
+        /** Topics whose routes changed. */
+        CHANGES,
+        /** The first part of all watched routes, for a watch that is new or cannot be resumed. */
+        PICTURE,
+        /** A keepalive that carries only the node's applied index. */
+        BEAT,
+        /** A message that the watcher did not answer; its connection was closed. */
+        UNANSWERED
+    }
 }

@@ -2,17 +2,22 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.replication.backup.BackupFile;
+import io.github.raftns.namesrv.replication.backup.BackupHeader;
+import io.github.raftns.namesrv.replication.backup.BackupUnreadable;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
 import io.github.raftns.namesrv.replication.disk.DiskProbe;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.AdminReplies;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSource;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSummary;
 import io.github.raftns.namesrv.replication.lifecycle.CannotRun;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
-import io.github.raftns.namesrv.replication.lifecycle.NodeHost;
 import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
+import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle.NodeHost;
 import io.github.raftns.namesrv.replication.lifecycle.RaftRuntime;
 import io.github.raftns.namesrv.replication.lifecycle.UpgradeState;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
@@ -37,6 +42,7 @@ import io.github.raftns.rpc.wire.ListMembers;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -452,6 +458,24 @@ public final class NameServerNode implements AutoCloseable {
                 refuse(new CannotRun("node " + config.self().id() + " cannot start: " + cause.getMessage(), cause));
             } else {
                 end(fatal, cause.toString(), cause);
+            }
+        }
+    }
+
+    /** Verifies the backup file that {@code raft.restoreFrom} names, if it names one. */
+    private record ConfiguredBackup(Optional<Path> file) implements BackupSource {
+        @Override
+        public boolean isConfigured() {
+            return file.isPresent();
+        }
+
+        @Override
+        public BackupSummary verify() throws CannotRun {
+            try {
+                BackupHeader header = BackupFile.verify(file.orElseThrow());
+                return new BackupSummary(header.checksum(), header.historyId(), header.featureLevel());
+            } catch (BackupUnreadable unreadable) {
+                throw new CannotRun("raft.restoreFrom: " + unreadable.getMessage(), unreadable);
             }
         }
     }

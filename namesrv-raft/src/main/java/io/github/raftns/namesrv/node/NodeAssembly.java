@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
-import io.github.raftns.namesrv.broker.notify.NoticeLimits;
+import io.github.raftns.namesrv.broker.notify.BrokerNotifier.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.metrics.Health;

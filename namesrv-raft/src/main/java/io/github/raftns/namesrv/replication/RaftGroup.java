@@ -168,4 +168,13 @@ public final class RaftGroup {
     public void standForElection() {
         live.call(open -> TimeoutNow.deliverTo(node));
     }
+
+    /** Says that a change of Raft's configuration did not finish on this leader. The next leader may still finish it. */
+    public static final class ConfigurationNotChanged extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        ConfigurationNotChanged(String why) {
+            super(why);
+        }
+    }
 }

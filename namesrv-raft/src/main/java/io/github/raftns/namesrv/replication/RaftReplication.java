@@ -2,12 +2,14 @@ package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
+import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
 import io.github.raftns.namesrv.replication.apply.ApplyLoop;
 import io.github.raftns.namesrv.replication.apply.ApplyPublisher;
@@ -17,8 +19,8 @@ import io.github.raftns.namesrv.replication.apply.HistoryCheck;
 import io.github.raftns.namesrv.replication.apply.LeadershipEvents;
 import io.github.raftns.namesrv.replication.apply.ReplicatedState;
 import io.github.raftns.namesrv.replication.apply.Snapshots;
+import io.github.raftns.namesrv.replication.apply.Snapshots.TakenSnapshot;
 import io.github.raftns.namesrv.replication.apply.StateListener;
-import io.github.raftns.namesrv.replication.apply.TakenSnapshot;
 import io.github.raftns.namesrv.replication.apply.WatchedApply;
 import io.github.raftns.namesrv.replication.apply.WatchedStores;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
@@ -31,6 +33,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.replication.peer.AppendListener;
 import io.github.raftns.namesrv.replication.peer.LeaderContact;
 import io.github.raftns.namesrv.replication.peer.PeerForwarder;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
@@ -563,5 +566,45 @@ public final class RaftReplication implements AutoCloseable {
                 .filter(leader -> !leader.equals(config.self()))
                 .map(leader -> leader.id().value())
                 .orElse("");
+    }
+
+    /** Passes what JRaft's RPC client sees of replication to the parts that need it. */
+    private record AppendEvents(CommitNotifier commits, AppendTimes times) implements AppendListener {
+        @Override
+        public void started(ReplicatorGroup group) {
+            commits.started(group);
+        }
+
+        @Override
+        public Runnable appendSent(Endpoint peer) {
+            return times.beginAt(peer);
+        }
+
+        @Override
+        public void appendAnswered() {
+            commits.appendAnswered();
+        }
+    }
+
+    /** Signals that a requested snapshot was not taken. */
+    public static final class SnapshotNotTaken extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        SnapshotNotTaken(String why) {
+            super(why);
+        }
+    }
+
+    /**
+     * Lists the replication work that the watchdog checks for stalls.
+     *
+     * @param applying the work of JRaft's apply thread, except loading a snapshot, whose duration grows with the state
+     * @param logWrites writes of the Raft log to disk
+     * @param stateWrites writes of state batches to disk
+     */
+    public record WatchedWork(WatchedSection applying, WatchedSection logWrites, WatchedSection stateWrites) {
+        static WatchedWork begin() {
+            return new WatchedWork(new WatchedSection(), new WatchedSection(), new WatchedSection());
+        }
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds one request and the route view from which it is answered, sends the reply, and reports the time that
- * this took to the {@link RequestTimer}.
+ * this took to the {@link RequestContextFactory.RequestTimer}.
  *
  * <p>A request from the native raftns client is <em>extended</em> by an extra header field. Its reply is stamped here
  * with the applied log index, the term and the leader. Handlers read the state only through {@link #view}, so that the

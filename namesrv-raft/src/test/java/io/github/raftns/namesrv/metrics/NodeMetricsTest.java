@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.metrics.NodeMetrics.RegistrationResult;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;

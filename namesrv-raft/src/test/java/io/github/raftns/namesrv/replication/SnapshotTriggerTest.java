@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.replication.RaftReplication.SnapshotNotTaken;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.request.RequestContextFactory.RequestTimer;
 import io.github.raftns.namesrv.request.access.AccessDecision;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.testing.RecordedCall;

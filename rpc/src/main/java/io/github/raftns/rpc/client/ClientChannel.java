@@ -251,4 +251,17 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
                 ? new RpcException(RpcException.Kind.ALREADY_CLOSED, failure.getMessage(), failure.getCause())
                 : new RpcException(RpcException.Kind.ALREADY_CLOSED, "connection to " + remote + " is closed");
     }
+
+    /** Holds the future of a request in flight, and the timer of its timeout. */
+    private record PendingCall(CompletableFuture<IncomingResponse> answer, Timers.Timer deadline) {
+        void complete(IncomingResponse response) {
+            deadline.cancel();
+            answer.complete(response);
+        }
+
+        void fail(RpcException problem) {
+            deadline.cancel();
+            answer.completeExceptionally(problem);
+        }
+    }
 }

@@ -18,6 +18,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.unix.Errors;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -657,6 +659,25 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             outbox.flush();
         } finally {
             channel.close();
+        }
+    }
+
+    /**
+     * Distinguishes a connection that the peer's host reset from one that the network lost (no route to the host, or
+     * nothing acknowledged for too long). The first says that the process at the other end closed it or is gone; the second
+     * says nothing of it. Stateless.
+     */
+    static final class Resets {
+        private Resets() {}
+
+        static boolean isReset(Throwable failure) {
+            if (failure instanceof Errors.NativeIoException told) {
+                return told.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE
+                        || told.expectedErr() == Errors.ERRNO_EPIPE_NEGATIVE;
+            }
+            // the platform's own transport has no error numbers; its message comes from the system, in English on most
+            String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+            return failure instanceof IOException && (message.contains("reset") || message.contains("broken pipe"));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.github.raftns.rpc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.server.ServerConnection.Resets;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Errors;
 import java.io.IOException;

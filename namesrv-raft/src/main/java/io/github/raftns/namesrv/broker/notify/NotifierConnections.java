@@ -68,4 +68,13 @@ final class NotifierConnections {
         }
         return connections.call(address, Duration.ofNanos(nanosLeft), connection -> connection.sendOneway(request));
     }
+
+    /** Signals that a notification timed out before it could be sent. */
+    private static final class NoticeExpired extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        NoticeExpired(String message) {
+            super(message);
+        }
+    }
 }

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.liveness.ChannelProbe;
-import io.github.raftns.namesrv.metrics.ConfirmationResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.NodeMetrics.ConfirmationResult;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.request.BrokerConnection;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.metrics.RegistrationResult;
+import io.github.raftns.namesrv.metrics.NodeMetrics.RegistrationResult;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.outcome.Outcome;

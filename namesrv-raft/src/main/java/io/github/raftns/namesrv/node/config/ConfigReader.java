@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.node.config.NodeConfig.HealthConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig.LifecycleConfig;
 import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;

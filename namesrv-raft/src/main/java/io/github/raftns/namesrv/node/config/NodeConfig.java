@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.tls.TlsSettings;
@@ -88,4 +90,26 @@ public record NodeConfig(
             return Optional.empty();
         }
     }
+
+    /**
+     * Holds the thresholds of a node's checks of its own health.
+     *
+     * @param stuckAfter how long a vital thread may make no progress
+     * @param minFreeBytes the least free space on the data directory's file system; 0 disables the check
+     */
+    public record HealthConfig(Duration stuckAfter, long minFreeBytes) {}
+
+    /**
+     * Holds the settings that decide how a node founds or joins a cluster.
+     *
+     * @param raftBindAddress where the Raft port listens; it may differ from the host that the node announces
+     * @param restoreFrom the backup that a new cluster starts from
+     * @param restoreBrokers whether a restore keeps the brokers and their routes
+     */
+    public record LifecycleConfig(
+            String raftBindAddress,
+            Bootstrap bootstrap,
+            Optional<Path> restoreFrom,
+            boolean restoreBrokers,
+            WithoutQuorum withoutQuorum) {}
 }

@@ -133,7 +133,7 @@ public final class Snapshots {
      * @return whether the state was replaced; false if it already contains the snapshot
      * @throws StoreFault when the snapshot is damaged
      * @throws StateFault when its rows do not match its manifest
-     * @throws ForeignHistory when state and snapshot have the same index but different terms
+     * @throws HistoryCheck.ForeignHistory when state and snapshot have the same index but different terms
      */
     boolean load(SnapshotReader reader) {
         Path checkpoint = Path.of(reader.getPath()).resolve(STATE);
@@ -159,5 +159,17 @@ public final class Snapshots {
         history.advanceTo(state.applied());
         LOG.info("the state went from {} to the snapshot at {}", point, state.applied());
         return true;
+    }
+
+    /**
+     * Describes the last snapshot that this node took since it started.
+     *
+     * @param index the last entry in the snapshot
+     * @param bytes the size of all its files
+     * @param took the total time, most of it off the apply thread
+     */
+    public record TakenSnapshot(LogIndex index, long bytes, Duration took) {
+        /** The value before the first snapshot. */
+        public static final TakenSnapshot NONE = new TakenSnapshot(LogIndex.NONE, 0, Duration.ZERO);
     }
 }

@@ -110,4 +110,13 @@ public final class EnvelopeSerializer implements Serializer {
         System.arraycopy(utf8, 0, text, 1, text.length - 1);
         return text;
     }
+
+    /** Reports a failure on another node, with the text that the node sent. */
+    static final class RemoteFailure extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        RemoteFailure(String text) {
+            super(text, null, false, false);
+        }
+    }
 }

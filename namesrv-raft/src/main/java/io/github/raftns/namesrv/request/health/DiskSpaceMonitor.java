@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.request.health;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.metrics.SpaceLevel;
+import io.github.raftns.namesrv.metrics.NodeMetrics.SpaceLevel;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.request.health;
 
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.metrics.Progress;
+import io.github.raftns.namesrv.metrics.NodeMetrics.Progress;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

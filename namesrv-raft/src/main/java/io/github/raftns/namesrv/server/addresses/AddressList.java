@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -157,5 +159,17 @@ public final class AddressList {
 
     private static String text(List<Member> members) {
         return members.stream().map(member -> member.remoting().toString()).collect(Collectors.joining(";"));
+    }
+
+    /** Asks a member for its status. Any thread; never blocks. */
+    @FunctionalInterface
+    public interface MemberProbe {
+        /**
+         * Sends one status request.
+         *
+         * @param timeout for connecting and answering together
+         * @return empty if the member cannot be reached or does not reply in time. Never completes exceptionally
+         */
+        CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout);
     }
 }

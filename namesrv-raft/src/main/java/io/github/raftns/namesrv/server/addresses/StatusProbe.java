@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.addresses;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.server.addresses.AddressList.MemberProbe;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;

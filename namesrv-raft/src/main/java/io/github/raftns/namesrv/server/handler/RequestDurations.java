@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RequestKind;
-import io.github.raftns.namesrv.request.RequestTimer;
+import io.github.raftns.namesrv.request.RequestContextFactory.RequestTimer;
 import io.github.raftns.rpc.message.RequestCode;
 
 /** Sorts the durations of requests into one histogram for each {@link RequestKind}. Thread-safe. */

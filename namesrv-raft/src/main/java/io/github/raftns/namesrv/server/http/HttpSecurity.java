@@ -14,12 +14,14 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -111,5 +113,28 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access, Su
         byte[] password = (parts.length == 2 ? parts[1] : "").getBytes(StandardCharsets.UTF_8);
         return Optional.of(new Proof.Key(
                 parts[0], secret -> MessageDigest.isEqual(password, secret.getBytes(StandardCharsets.UTF_8)), true));
+    }
+
+    /**
+     * Tells whether the {@code Host} of a request is a name that only this cluster can have. A web page can point any name
+     * of its own at a node, and so read the console through a browser in the node's network.
+     */
+    private static final class HostNames {
+        private HostNames() {}
+
+        /** Returns the name without its port, unless it is an IP address, {@code localhost} or among the given names. */
+        static Optional<String> foreign(String header, List<String> known) {
+            String name = normal(header.replaceFirst(":[0-9]*$", ""));
+            boolean isOurs = name.isEmpty() // no browser leaves the header out
+                    || name.equals("localhost")
+                    || NetUtil.isValidIpV4Address(name)
+                    || NetUtil.isValidIpV6Address(name)
+                    || known.stream().map(HostNames::normal).anyMatch(name::equals);
+            return isOurs ? Optional.empty() : Optional.of(name);
+        }
+
+        private static String normal(String name) {
+            return name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        }
     }
 }

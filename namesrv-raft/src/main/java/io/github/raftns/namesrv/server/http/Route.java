@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param path a whole path, or one that ends in {@code /*}, which stands for any one segment
  * @param worker names the thread that calls the handler, which routes may share; empty for the port's event loop
  * @param privilege what the caller needs; empty if the route is open to all
- * @param checksHost whether an anonymous caller must use a name of this cluster; see {@link HostNames}
+ * @param checksHost whether an anonymous caller must use a name of this cluster; see {@link HttpSecurity}
  */
 public record Route(
         List<String> methods,

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.watch;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.metrics.WatchMessage;
+import io.github.raftns.namesrv.metrics.NodeMetrics.WatchMessage;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.TouchedTopics;

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.state.view;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
 import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.rpc.codec.KvTableBody;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
@@ -204,6 +205,27 @@ public final class Configuration {
         settings.explicit().forEach((setting, on) -> sink.accept(new RouteChange.SettingPut(setting, on)));
         if (!membership.equals(Membership.NONE)) {
             sink.accept(new RouteChange.MembershipPut(membership));
+        }
+    }
+
+    /**
+     * Holds the key-value items of one namespace and the reply body that lists them, which is encoded on first use. Any
+     * thread.
+     */
+    private static final class KvItems {
+        private final PSortedMap<String, KvValue> byKey;
+        private final LazyBody body = new LazyBody();
+
+        KvItems(PSortedMap<String, KvValue> byKey) {
+            this.byKey = byKey;
+        }
+
+        PSortedMap<String, KvValue> byKey() {
+            return byKey;
+        }
+
+        EncodedBody body() {
+            return body.get(() -> KvTableBody.encode(byKey));
         }
     }
 }

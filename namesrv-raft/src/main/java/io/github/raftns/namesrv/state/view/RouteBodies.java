@@ -4,11 +4,15 @@ import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.Digests;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -237,5 +241,22 @@ final class RouteBodies {
             }
         }
         return false;
+    }
+
+    /**
+     * Computes a short digest of a route's bytes, like an HTTP ETag, so that a client that has the route is not sent it
+     * again. Stateless, any thread.
+     */
+    private static final class RouteTag {
+        /** Twelve bytes give 16 Base64 characters, and make a collision between two routes practically impossible. */
+        private static final int BYTES = 12;
+
+        private RouteTag() {}
+
+        static String of(EncodedBody route) {
+            MessageDigest digest = Digests.sha256();
+            digest.update(route.buffer());
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(digest.digest(), BYTES));
+        }
     }
 }

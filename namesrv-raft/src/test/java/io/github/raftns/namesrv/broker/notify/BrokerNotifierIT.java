@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.namesrv.broker.notify.BrokerNotifier.NoticeLimits;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ChangeSettings;

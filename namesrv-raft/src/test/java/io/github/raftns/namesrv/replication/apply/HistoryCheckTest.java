@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.namesrv.replication.apply.HistoryCheck.ForeignHistory;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.rpc.model.LogIndex;

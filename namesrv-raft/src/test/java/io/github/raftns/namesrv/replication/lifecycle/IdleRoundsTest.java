@@ -5,6 +5,7 @@ import static io.github.raftns.namesrv.replication.lifecycle.ReportBuilder.leade
 import static io.github.raftns.namesrv.replication.lifecycle.ReportBuilder.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle.NodeHost;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.testing.ManualTime;

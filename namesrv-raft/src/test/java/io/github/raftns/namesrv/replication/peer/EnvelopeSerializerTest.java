@@ -8,6 +8,7 @@ import com.alipay.remoting.rpc.exception.RpcServerException;
 import com.alipay.remoting.serialization.HessianSerializer;
 import com.alipay.remoting.serialization.Serializer;
 import com.alipay.remoting.serialization.SerializerManager;
+import io.github.raftns.namesrv.replication.peer.EnvelopeSerializer.RemoteFailure;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

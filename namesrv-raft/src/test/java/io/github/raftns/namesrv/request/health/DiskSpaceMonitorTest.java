@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.request.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.metrics.SpaceLevel;
+import io.github.raftns.namesrv.metrics.NodeMetrics.SpaceLevel;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Reads the configuration of a node that shares its process with others, as in a training run or a test. Neither the
- * environment nor the host's TLS file applies to such a node.
+ * Reads the configuration of a node that shares its process with others. Neither the environment nor the host's TLS
+ * file applies to such a node.
  */
 public final class ConfigFile {
     private ConfigFile() {}
