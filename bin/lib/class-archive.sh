@@ -38,13 +38,13 @@ archive_places() {
 # it has ignored an archive that is out of date.
 describe_archive() {
   printf '%s\n' "$2"
-  (cd "${1%/*}" && cksum "${1##*/}"{,.path})
+  (cd "${1%/*}" && LC_ALL=C && cksum "${1##*/}"{,.path,.native/*})
 }
 
 # was_recorded ARCHIVE INPUTS: whether the archive is whole and was recorded from these inputs. Whoever may write beside
 # the jars could also replace them, so the owner of the files counts only in the cache.
 was_recorded() {
-  [[ ${1%/*} == */lib || ${1%/*} == */target ]] || is_trusted "$1"* || return 1
+  [[ ${1%/*} == */lib || ${1%/*} == */target ]] || is_trusted "$1"* "$1".native/* || return 1
   [[ -r $1.of && $(< "$1.of") == "$(describe_archive "$1" "$2")" ]]
 } 2> /dev/null
 
@@ -77,4 +77,8 @@ use_class_archive() {
     # At a random address, the JVM would rewrite the whole archive, which takes time and 25 MiB of private memory.
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   )
+  if [[ -d $archive.native ]]; then
+    # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
+    archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
+  fi
 }

@@ -1,4 +1,5 @@
-# Records the archives that class-archive.sh finds. Sourced by launch.sh. Every function needs find_java first.
+# Records the archives that class-archive.sh finds, and unpacks the native libraries beside the node's. Sourced by
+# launch.sh. Every function needs find_java first.
 #
 # The JVM records what one node and a few commands of ns use. It could also write an archive when a program ends
 # (-XX:+AutoCreateSharedArchive), but that delays a node's stop by seconds, and ns starts a tenth later from it.
@@ -140,7 +141,10 @@ record_class_archives() {
     train $((30000 + RANDOM % 2700)) # below the ports of outgoing connections, above those of clusters
     run_recording_jvm create node "${NODE_FLAGS[@]}" "$COMPILER_FLAGS" -XX:AOTCache=node.aot
     run_recording_jvm create ns "${LIBRARY_FLAGS[@]}" -XX:AOTCache=ns.aot
-    install_archive node "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
+    "$JAVA" -XX:+UseG1GC -Xmx256m -cp @node.path io.github.raftns.namesrv.replication.disk.NativeLibraries native \
+      > node.log 2>&1 || fail_recording $? node
+    rm -rf "$node_place/$NODE_ARCHIVE".{of,native} && mv native "$node_place/$NODE_ARCHIVE.native" &&
+      install_archive node "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
       install_archive ns "$ns_place/$NS_ARCHIVE" "$ns_inputs" || exit
   fi
   printf '%s\n' "$node_place/$NODE_ARCHIVE"

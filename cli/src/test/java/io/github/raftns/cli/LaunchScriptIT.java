@@ -143,6 +143,9 @@ class LaunchScriptIT {
                 "echo cl > node.aot",
                 "echo clashes > node.aot",
                 "echo jams > node.aot.path",
+                "echo library > node.aot.native/a.so",
+                "echo more > node.aot.native/b.so",
+                "rm -r node.aot.native",
                 "head -c 64 /dev/zero > node.aot.of",
                 "touch -d 2001-01-01 \"$RAFTNS_HOME/lib/a.jar\""
             })
@@ -152,7 +155,13 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, ., ignored", "1, node.aot, ignored", "1, node.aot.path, ignored", "0, . node.aot*, used"})
+    @CsvSource({
+        "1, ., ignored",
+        "1, node.aot, ignored",
+        "1, node.aot.path, ignored",
+        "1, node.aot.native/a.so, ignored",
+        "0, . node.aot*, used"
+    })
     @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root changes an owner")
     void theCacheOfAnotherUserIsNotUsed(int place, String files, String outcome, @TempDir Path directory)
             throws Exception {
@@ -266,8 +275,8 @@ class LaunchScriptIT {
         return SOURCE + "RAFTNS_HOME='" + directory + "' place=" + place + """
                 ; XDG_CACHE_HOME=$RAFTNS_HOME/cache jars="$RAFTNS_HOME/lib/a.jar:$RAFTNS_HOME/lib/*"
                 find_java; archive_places "$jars"; mkdir -p "${places[@]}"; touch "$RAFTNS_HOME/lib/a.jar"
-                cd "${places[place]}"
-                echo classes > new.aot; echo jars > new.path
+                cd "${places[place]}"; mkdir node.aot.native
+                echo classes > new.aot; echo jars > new.path; echo LIBRARY > node.aot.native/a.so
                 install_archive new "$PWD/node.aot" "$(archive_inputs "$jars")"
                 try_archive() { classpath=$jars; use_class_archive node.aot && echo used || echo ignored; }
                 """;

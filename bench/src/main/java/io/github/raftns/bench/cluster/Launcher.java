@@ -47,7 +47,7 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         return new Launcher(installation, stockVersion, size, true);
     }
 
-    /** Returns a launcher whose nodes have no class archive. */
+    /** Returns a launcher whose nodes have no class archive, and unpack their native libraries at each start. */
     public Launcher withoutArchive() {
         return new Launcher(installation.withoutArchive(), stockVersion, size, withSecurity);
     }

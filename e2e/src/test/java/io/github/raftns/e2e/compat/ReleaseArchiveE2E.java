@@ -310,7 +310,7 @@ final class ReleaseArchiveE2E {
     }
 
     @Test
-    void aDamagedArchiveIsIgnoredUntilTheNextRecordingReplacesIt() throws Exception {
+    void aDamagedArchiveOrLibraryIsIgnoredUntilTheNextRecordingReplacesIt() throws Exception {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
         Path archive = record(Map.of("_JAVA_OPTIONS", "-XX:+UseParallelGC -Xms600m"));
         assertThat(archive).startsWith(release.home().resolve(".cache/raftns"));
@@ -324,10 +324,19 @@ final class ReleaseArchiveE2E {
         succeeds("cluster", "restart", "1");
         assertThat(mappedFiles()).doesNotContain(archive.toString());
 
+        Files.write(archive, whole);
+        for (Path library : Disk.list(Path.of(archive + ".native"))) {
+            overwriteAPage(library);
+        }
+        succeeds("cluster", "restart", "1");
+        assertThat(mappedFiles()).doesNotContain(archive.toString());
+
         assertThat(record(Map.of())).isEqualTo(archive);
         succeeds("cluster", "restart", "1");
-        assertThat(mappedFiles()).contains(archive + "\n");
-        assertThat(linesOnTheArchive()).hasSize(2);
+        assertThat(mappedFiles())
+                .contains(archive + "\n", archive + ".native/librocksdbjni", archive + ".native/libnetty")
+                .doesNotContain("raftns-rocksdb");
+        assertThat(linesOnTheArchive()).hasSize(3);
         assertThat(succeeds("record-classes")).isEqualTo(archive + "\n");
     }
 

@@ -67,7 +67,7 @@ final class ImageE2E {
     void itServesWithStocksCommandAnotherUserAndNothingExecutableOutsideItsVolume() throws Exception {
         shell.run("""
         docker run -d --name raftns --user 4711:0 --read-only --tmpfs /tmp:noexec --cap-drop ALL \\
-          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m' \\
+          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m -Djava.library.path=/none' \\
           -e RAFTNS_RAFT_HTTP_PORT=0 --add-host docker-host:127.0.0.2 \\
           -e RAFTNS_RAFT_PEERS=1=docker-host:9876:19876 -e RAFTNS_RAFT_BIND_ADDRESS=127.0.0.1 $1 sh mqnamesrv
         """, image);

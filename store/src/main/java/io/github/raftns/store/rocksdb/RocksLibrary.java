@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
 
 /** Loads RocksDB's native library before anything else of it is touched, and says what to do when that fails. */
 public final class RocksLibrary {
@@ -18,6 +19,11 @@ public final class RocksLibrary {
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private RocksLibrary() {}
+
+    /** Returns the name of this platform's library in RocksDB's jar. */
+    public static String resourceName() {
+        return Environment.getJniLibraryFileName("rocksdb");
+    }
 
     /** Loads the library, unless it is loaded already. Any thread may call it. */
     public static void load() {
