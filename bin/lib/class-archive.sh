@@ -58,27 +58,27 @@ forbids_archive() {
   inherits "$unknown"
 }
 
-# use_class_archive NAME USER_FLAG...: finds the archive that fits classpath, and fails when there is none. Unless the
-# user's flags forbid it, sets archive_flags, and classpath to the one that the archive was recorded with.
+# use_class_archive NAME USER_FLAG...: finds the archive that fits classpath, and fails when there is none. Adds to
+# archive_flags. Unless the user's flags forbid the archive, sets classpath to the one that it was recorded with.
 use_class_archive() {
   local inputs place places taken archive=''
-  ! forbids_archive "${@:2}" || return 0
   inputs=$(archive_inputs "$classpath" 2> /dev/null) || return 1 # a jar is missing, which the JVM reports
   archive_places "$classpath"
   for place in "${places[@]}"; do
     was_recorded "$place/$1" "$inputs" && archive=$place/$1 && break
   done
   [[ -n $archive ]] || return 1
+  if [[ -d $archive.native ]]; then
+    # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
+    archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
+  fi
+  ! forbids_archive "${@:2}" || return 0
   # shellcheck disable=SC2034 # for the caller
-  classpath=@$archive.path archive_flags=(
+  classpath=@$archive.path archive_flags+=(
     "-XX:AOTCache=$archive"
     # The JVM ignores an archive that does not fit its other flags, and need not say so.
     '-Xlog:aot*=off,cds*=off'
     # At a random address, the JVM would rewrite the whole archive, which takes time and 25 MiB of private memory.
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   )
-  if [[ -d $archive.native ]]; then
-    # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
-    archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
-  fi
 }

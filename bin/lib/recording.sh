@@ -122,7 +122,7 @@ record_class_archives() {
   node_jars=$classpath
   ns_jars
   if ! node_place=$(recording_place "$node_jars") || ! ns_place=$(recording_place "$classpath"); then
-    die "no class archive was recorded: you can write neither a cache nor $RAFTNS_HOME; run this as that folder's owner"
+    die "no class archive was recorded: you can write neither $RAFTNS_HOME nor a cache that is closed to others; run this as that folder's owner"
   fi
   umask o-w # see is_trusted
   mkdir -p "$node_place" "$ns_place" && exec {lock}< "$node_place" && flock "$lock" || exit

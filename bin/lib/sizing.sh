@@ -27,7 +27,7 @@ jvm_report() (
 )
 
 # ask_jvm FLAG...: sets host_processors, jvm_processors, jvm_memory_mib and jvm_heap_mib. They are 0 if the JVM refuses
-# a flag, which the node's JVM then reports.
+# a flag.
 ask_jvm() {
   local report
   report=$(jvm_report "$@") || true
@@ -44,6 +44,10 @@ sizing_flags() {
   local host_processors jvm_processors jvm_memory_mib jvm_heap_mib taken
   inherits '(-Xmx|-XX:Max(HeapSize|RAM|RAMPercentage)=)[[:alnum:].]+' || true
   ask_jvm "${taken[@]}"
+  ((jvm_memory_mib > 0)) || ask_jvm # the node's own heap may override the flag that was refused
+  if ((jvm_memory_mib == 0)); then
+    printf '%s: warning: %s does not say how much memory it has, so no limit lowers the heap\n' "${0##*/}" "$JAVA" >&2
+  fi
   processor_flags=()
   if ((host_processors > PROCESSORS_MAX)) && ! inherits '-XX:ActiveProcessorCount=[-0-9]+'; then
     # shellcheck disable=SC2034 # for the caller
@@ -52,16 +56,15 @@ sizing_flags() {
   heap_flags "$@"
 }
 
-# fitted_heap SIZE: prints the size, or less if a memory limit is too low for it. The memory of the host is no limit.
-fitted_heap() (
-  limit=$jvm_memory_mib
-  room=$((limit / 2 < OUTSIDE_HEAP_MIB ? limit - OUTSIDE_HEAP_MIB : limit / 2))
-  if ((limit > 0 && room < $(mebibytes "$1"))) && ask_jvm -XX:-UseContainerSupport && ((limit < jvm_memory_mib)); then
+# fitted_heap SIZE: prints the size, or less if the memory that the JVM finds is too little for it.
+fitted_heap() {
+  local room=$((jvm_memory_mib / 2 < OUTSIDE_HEAP_MIB ? jvm_memory_mib - OUTSIDE_HEAP_MIB : jvm_memory_mib / 2))
+  if ((jvm_memory_mib > 0 && room < $(mebibytes "$1"))); then
     printf '%dm' "$((room < HEAP_MIB_MIN ? HEAP_MIB_MIN : room))"
   else
     printf '%s' "$1"
   fi
-)
+}
 
 # heap_flags DEFAULT USER_FLAG...: sets heap_size_flags. They go behind the user's flags, whose initial size may be left
 # over from a larger heap.

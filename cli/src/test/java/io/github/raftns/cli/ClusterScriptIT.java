@@ -413,6 +413,8 @@ class ClusterScriptIT {
         madeButNotStarted();
         Path file = directory.resolve("node-1").resolve("node.properties");
         Files.writeString(file, Files.readString(file).replace(directory.toString(), "/elsewhere"));
+        // A node accepts this comment, and Java's properties would take it for a broken escape.
+        Files.writeString(file, "raft.httpPort=1 # was C:\\users\n", StandardOpenOption.APPEND);
 
         ClusterScript.Result result = cluster.run("start");
 

@@ -71,7 +71,7 @@ class LaunchScriptIT {
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx3g", "-XX:MaxRAMPercentage=75"})
     void aMemoryLimitWinsOverAHeapInTheJvmsOwnVariables(String flag) throws Exception {
-        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=" + flag, jvmThatSees("512M", "64G", "3G")))
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=" + flag, jvmThatSees("512M", "3G")))
                 .contains("-Xmx192m");
     }
 
@@ -196,6 +196,7 @@ class LaunchScriptIT {
                 """);
 
         assertThat(lines).filteredOn(line -> line.endsWith("/node.aot")).hasSize(archives);
+        assertThat(lines).anyMatch(line -> line.startsWith("-Djava.library.path=") && line.contains("node.aot.native"));
         assertThat(lines).noneMatch(line -> line.contains("shop.") || line.contains("lacksClassArchive"));
     }
 
@@ -240,9 +241,15 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1024M, 64G, 512m", "512M, 64G, 192m", "300M, 64G, 64m", "8192M, 64G, 1g", "1024M, 1024M, 1g"})
-    void theDefaultHeapFitsTheMemoryLimit(String limit, String host, String heap) throws Exception {
-        assertThat(nodeCommand("A=b", jvmThatSees(limit, host, "126M"))).contains("-Xmx" + heap);
+    @CsvSource({"1024M, 512m", "960M, 480m", "512M, 192m", "300M, 64m", "8192M, 1g"})
+    void theDefaultHeapFitsTheMemoryLimit(String limit, String heap) throws Exception {
+        assertThat(nodeCommand("A=b", jvmThatSees(limit, "126M"))).contains("-Xmx" + heap);
+    }
+
+    @Test
+    void aHeapThatTheJvmRefusesDoesNotHideTheMemoryLimit() throws Exception {
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=-Xmx512", jvmThatSees("512M", "126M")))
+                .contains("-Xmx192m");
     }
 
     @Test
@@ -254,16 +261,17 @@ class LaunchScriptIT {
     }
 
     private static String jvmWithProcessors(int ofHost, int available) {
-        return "jvm_report() { echo 'CPUs: " + ofHost + " total, " + available + " available'; }";
+        return "jvm_report() { echo 'CPUs: " + ofHost + " total, " + available + " available'; echo 'Memory: 64G'; }";
     }
 
-    /** Returns a function that reports as a JVM does under this memory limit. */
-    private static String jvmThatSees(String limit, String hostMemory, String heap) {
+    /** Returns a function that reports as a JVM does under this memory limit, and refuses a heap of 512 bytes. */
+    private static String jvmThatSees(String limit, String heap) {
         return """
                 jvm_report() {
-                  [[ $* == *-UseContainerSupport* ]] && echo 'Memory: %s' || echo 'Memory: %s'
+                  [[ " $* " != *' -Xmx512 '* ]] || return 1
+                  echo 'Memory: %s'
                   echo 'Heap Max Capacity: %s'
-                }""".formatted(hostMemory, limit, heap);
+                }""".formatted(limit, heap);
     }
 
     /**

@@ -117,6 +117,9 @@ class NsImportKvIT {
         return List.of(
                 Arguments.of("", "it is empty; expected: {\"configTable\":{\"namespace\":{\"key\":\"value\"}}}"),
                 Arguments.of(" \n ", "the file is blank, at line 2, column 2; expected: {\"configTable\""),
+                Arguments.of(
+                        "{\"configTable\":{\"n\":{\n\"a\":\"" + "x".repeat(2 << 20) + "\"}}}",
+                        "a value is too long or is nested too deeply, at line 2"),
                 Arguments.of("[]", "the file is not an object, at line 1, column 2"),
                 Arguments.of("{}", "there is no 'configTable', at line 1, column 3"),
                 Arguments.of("{\"configTable\":7}", "'configTable' is not an object, at line 1, column 17"),

@@ -91,7 +91,7 @@ record ClusterDirectory(
         if (!Files.isRegularFile(file)) {
             throw new CliFailure("there is no cluster in " + path + "; 'cluster start' creates one");
         }
-        Properties settings = read(file);
+        Properties settings = read(file, "");
         if (!Stream.of("clusterId", "nodes", "basePort").allMatch(settings::containsKey)) {
             throw new CliFailure(file + " must set clusterId, nodes and basePort");
         }
@@ -209,7 +209,7 @@ record ClusterDirectory(
         if (!Files.exists(node.configuration())) {
             replace(node.configuration(), configuration(node, data));
         }
-        String named = read(node.configuration()).getProperty("raft.dataDir", "");
+        String named = read(node.configuration(), "raft.dataDir").getProperty("raft.dataDir", "");
         if (!named.equals(data.toString())) {
             throw new CliFailure(node.configuration() + " names raft.dataDir=" + escaped(named)
                     + "; was the directory moved? write raft.dataDir=" + escaped(data.toString()) + " there");
@@ -279,12 +279,16 @@ record ClusterDirectory(
         return value.equals("true");
     }
 
-    private static Properties read(Path file) throws CliFailure, IOException {
+    /** Reads the keys that begin so. Other lines of a node's file may have comments that only the node understands. */
+    private static Properties read(Path file, String prefix) throws CliFailure, IOException {
         FileText content = FileText.decode(Files.readAllBytes(file))
                 .orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(content.text()));
+            properties.load(new StringReader(content.text()
+                    .lines()
+                    .filter(line -> line.strip().startsWith(prefix))
+                    .collect(Collectors.joining("\n"))));
         } catch (IllegalArgumentException badEscape) {
             throw new CliFailure(file + " has a \\u without four hexadecimal digits; write a backslash as \\\\");
         }

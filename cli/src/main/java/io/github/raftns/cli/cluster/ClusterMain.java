@@ -7,6 +7,7 @@ import io.github.raftns.cli.command.Suggestions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -267,7 +268,13 @@ final class ClusterMain implements Callable<Integer> {
                     + " nor your home directory can be written; name a directory with --dir");
         }
         try {
-            return named.getCanonicalFile().toPath();
+            Path path = named.getCanonicalFile().toPath(); // still a link if its target is yet to be made
+            return Files.isSymbolicLink(path)
+                    ? path.resolveSibling(Files.readSymbolicLink(path))
+                            .toFile()
+                            .getCanonicalFile()
+                            .toPath()
+                    : path;
         } catch (InvalidPathException unmappable) {
             throw new CliFailure("the locale cannot encode the directory " + named + "; set LC_ALL=C.UTF-8");
         }

@@ -264,6 +264,7 @@ final class ClusterStart {
         launched.forEach(each -> each.process().destroy());
         for (Launched each : launched) {
             try {
+                each.node().askToEnd(); // it may have been paused meanwhile
                 each.node().awaitEnd(terminal);
             } catch (CliFailure stillThere) {
                 terminal.fail(stillThere.getMessage());

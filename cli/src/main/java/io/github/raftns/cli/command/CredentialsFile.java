@@ -27,11 +27,11 @@ import org.yaml.snakeyaml.scanner.ScannerException;
 final class CredentialsFile {
     private static final int BYTES_MAX = 64 << 10;
     private static final String EXPECTED =
-            "expected 'accessKey: NAME' or 'secretKey: SECRET' in YAML, with a space after the colon";
+            "expected 'accessKey: NAME' or 'secretKey: SECRET' in YAML, with a space after the colon"
+                    + " and quotes around a value that begins with punctuation";
 
     /** SnakeYAML refuses a tab before a value, and silently takes a no-break or ideographic space for a part of it. */
-    private static final String BLANKS_AROUND_VALUE =
-            "(?m)(?<=(access|secret)Key:)\\h++|[\\h&&[^ \\t]]++(?=\\h*+(#|$))";
+    private static final String BLANKS_AROUND_VALUE = "(?m)(?<=(access|secret)Key:)\\h++|[\\h&&[^ ]]++(?=\\h*+(#|$))";
 
     private final Path file;
     private final FileText text;

@@ -74,17 +74,19 @@ public final class NameServers {
     }
 
     public SortedMap<BrokerName, RouteGroup> brokers() {
-        return first(server -> decode(server, ask(server, NodeConnection::clusterInfo), ClusterInfoBody::decode)
-                .groups());
+        return first(
+                server -> decode(server, connector.call(server, NodeConnection::clusterInfo), ClusterInfoBody::decode)
+                        .groups());
     }
 
     /** Returns at least the topics of a broker name. */
     SortedSet<TopicName> topicsOf(BrokerName broker) {
-        return first(server -> decode(server, ask(server, node -> node.topicsOfBroker(broker)), TopicListBody::decode));
+        return first(server ->
+                decode(server, connector.call(server, node -> node.topicsOfBroker(broker)), TopicListBody::decode));
     }
 
     SortedSet<TopicName> topics() {
-        return first(server -> decode(server, ask(server, NodeConnection::topics), TopicListBody::decode));
+        return first(server -> decode(server, connector.call(server, NodeConnection::topics), TopicListBody::decode));
     }
 
     /** Returns what {@code kept} extracts from each topic's route. All routes together may not fit the heap. */
@@ -97,11 +99,12 @@ public final class NameServers {
     }
 
     OuterAddresses outerAddresses() {
-        return first(server -> ask(server, NodeConnection::outerAddresses));
+        return first(server -> connector.call(server, NodeConnection::outerAddresses));
     }
 
     private Map<String, String> items(KvNamespace namespace) {
-        return first(server -> ask(server, node -> node.kvTable(namespace))
+        return first(server -> connector
+                .call(server, node -> node.kvTable(namespace))
                 .<Map<String, String>>map(body -> decode(server, body, KvTableBody::decode))
                 .orElse(Map.of()));
     }
@@ -115,8 +118,8 @@ public final class NameServers {
 
     /** Returns the broker names whose master is fenced. Most routes still show those as writable. */
     public Set<BrokerName> fencedMasters() {
-        return first(server -> ask(server, NodeConnection::isNode)
-                ? ask(server, NodeConnection::brokers).getBrokersList().stream()
+        return first(server -> connector.call(server, NodeConnection::isNode)
+                ? connector.call(server, NodeConnection::brokers).getBrokersList().stream()
                         .filter(row -> row.getFenced() && row.getId() == 0)
                         .map(row -> new BrokerName(row.getName()))
                         .collect(Collectors.toSet())
@@ -125,8 +128,8 @@ public final class NameServers {
 
     /** Returns the leader's line about each failover group that has no master or is held. Routes may not show those. */
     public List<String> failoverProblems() {
-        return first(server -> ask(server, NodeConnection::isNode)
-                ? ask(server, NodeConnection::statusWithGroups).getGroupProblemsList()
+        return first(server -> connector.call(server, NodeConnection::isNode)
+                ? connector.call(server, NodeConnection::statusWithGroups).getGroupProblemsList()
                 : List.of());
     }
 
@@ -155,7 +158,7 @@ public final class NameServers {
     Optional<Set<String>> topicsDeletedFrom(BrokerName broker) {
         return first(server -> {
             try {
-                return ask(server, NodeConnection::isNode)
+                return connector.call(server, NodeConnection::isNode)
                         ? Optional.of(topicsDeletedFrom(broker, server))
                         : Optional.empty();
             } catch (CallFailed failed) {
@@ -172,7 +175,7 @@ public final class NameServers {
         EventQuery.Builder query = EventQuery.newBuilder().setBroker(broker.value());
         EventPage page;
         do {
-            page = ask(server, node -> node.events(query.build()));
+            page = connector.call(server, node -> node.events(query.build()));
             for (Event event : page.getEventsList()) {
                 if (event.getKind().equals("topic-deleted")) {
                     deleted.addAll(event.getTopicsList());
@@ -260,10 +263,6 @@ public final class NameServers {
             }
         }
         throw new TopicsFailure(describeFailures.apply(failures));
-    }
-
-    private <T> T ask(HostPort server, NodeConnection.Call<T> request) throws CallFailed {
-        return connector.call(server, request);
     }
 
     private static <T> T decode(HostPort server, EncodedBody body, Decoder<T> decoder) {

@@ -56,6 +56,7 @@ class CredentialsFileTest {
             strings = {
                 "accessKey: ops\nsecretKey: it's\nadmin: true\nwhiteList:\n  - a\n",
                 "accessKey: ops\nsecretKey: 'it''s'\n",
+                "accessKey: ops\nsecretKey: 'it''s'\t# after a tab\n",
                 "{\"accessKey\": \"ops\", \"secretKey\": \"it\\u0027s\"}",
                 "accessKey: ops\nsecretKey: former\nsecretKey: >-\n  it's\n...\n",
                 "base: &base\n  accessKey: ops\n<<: *base\nsecretKey: it's\n"

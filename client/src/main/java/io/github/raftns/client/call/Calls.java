@@ -165,8 +165,8 @@ public final class Calls implements Caller, AutoCloseable {
     }
 
     /**
-     * Limits hedged reads to one for every ten reads, with a burst of up to 100 after a quiet time. Hedging thus adds at
-     * most a tenth to the load of a cluster that is slow because it is loaded. Any thread.
+     * Limits hedged reads to one for every ten reads, with a burst of up to 100 after a quiet time. Hedging thus adds
+     * at most a tenth to the load of a cluster that is slow because it is loaded. Any thread.
      */
     static final class HedgeBudget {
         static final int BURST = 100;

@@ -169,7 +169,9 @@ public final class RaftGroup {
         live.call(open -> TimeoutNow.deliverTo(node));
     }
 
-    /** Says that a change of Raft's configuration did not finish on this leader. The next leader may still finish it. */
+    /**
+     * Says that a change of Raft's configuration did not finish on this leader. The next leader may still finish it.
+     */
     public static final class ConfigurationNotChanged extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -16,8 +16,7 @@ import tools.jackson.core.JsonParser;
  * Encodes and decodes {@code ClusterInfo}, the reply body of {@code CLUSTER_INFO} (code 106), in the legacy dialect for
  * every client, as in stock. Any thread.
  *
- * <p>It reads token by token, because the Java client decodes on its event loop, which the mapper's first use would
- * stop for up to half a second.
+ * <p>It reads token by token, because the Java client does without the mapper; see {@code JsonRecords}.
  */
 public final class ClusterInfoBody {
     private static final int GROUP_BYTES = 192;

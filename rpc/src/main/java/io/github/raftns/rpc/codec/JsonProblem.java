@@ -24,15 +24,19 @@ public final class JsonProblem {
             return "the text is not UTF-8";
         }
         if (problem instanceof JacksonException wrong) {
-            TokenStreamLocation place = wrong.getLocation();
             String message = JACKSONS_PLACE
                     .matcher(String.valueOf(wrong.getOriginalMessage()))
                     .replaceAll("");
-            return Printable.excerpt(JACKSONS_SETTING.matcher(message).replaceAll(""))
-                    + (place == null || place.getLineNr() < 1
-                            ? ""
-                            : ", at line " + place.getLineNr() + ", column " + place.getColumnNr());
+            return Printable.excerpt(JACKSONS_SETTING.matcher(message).replaceAll("")) + place(wrong);
         }
         return Printable.excerpt(String.valueOf(unreadable.getMessage()));
+    }
+
+    /** Returns the end of a message with the line and the column, if they are known. */
+    static String place(JacksonException wrong) {
+        TokenStreamLocation place = wrong.getLocation();
+        return place == null || place.getLineNr() < 1
+                ? ""
+                : ", at line " + place.getLineNr() + ", column " + place.getColumnNr();
     }
 }

@@ -25,7 +25,7 @@ import tools.jackson.databind.util.NameTransformer;
 /**
  * Holds the one mapper between JSON and records. Its first use in a JVM takes about half a second, or a third of that
  * if the class archive has its classes. So lookups, registrations, a node's event loops and the start of a program do
- * not use this class. Nor does the Java client, which does not bring {@code jackson-databind}.
+ * not use this class. The Java client decodes on its event loop, and so does not even bring {@code jackson-databind}.
  *
  * <p>It reads JSON as RocketMQ does: keys may be bare words or numbers, quotes may be single, and unknown fields are
  * skipped. A missing number is 0. It writes a record's components in their order, and a protobuf message as
@@ -54,7 +54,7 @@ public final class JsonRecords {
             return Optional.ofNullable(MAPPER.readValue(body.toByteArray(), type))
                     .orElseThrow(() -> new IOException("it is not one JSON object"));
         } catch (JacksonException unreadable) {
-            throw new IOException(problem(unreadable));
+            throw new IOException(problem(unreadable), unreadable);
         }
     }
 
@@ -67,7 +67,8 @@ public final class JsonRecords {
                         .map(JacksonException.Reference::getPropertyName)
                         .filter(Objects::nonNull)
                         .reduce((_, inner) -> inner)
-                        .map(field -> "the field '" + Printable.excerpt(field) + "' has an unexpected value")
+                        .map(field -> "the field '" + Printable.excerpt(field) + "' has an unexpected value"
+                                + JsonProblem.place(unreadable))
                         .orElse("it is not one JSON object");
             default -> JsonProblem.of(unreadable);
         };

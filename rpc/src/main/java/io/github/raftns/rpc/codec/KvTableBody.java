@@ -11,8 +11,7 @@ import tools.jackson.core.JsonParser;
  * Encodes and decodes the items of one namespace ({@code KVTable}) in the legacy dialect, as the reply body of
  * {@code LIST_KV} (code 219) and {@code REGISTER_BROKER} (code 103). Any thread.
  *
- * <p>It reads token by token, because the Java client decodes on its event loop, which the mapper's first use would
- * stop for up to half a second.
+ * <p>It reads token by token, because the Java client does without the mapper; see {@code JsonRecords}.
  */
 public final class KvTableBody {
     private static final int ITEM_BYTES = 64;

@@ -35,7 +35,7 @@ public final class MessageJson {
     }
 
     /** Writes the fields of the message into an object that the caller has begun. */
-    public static void writeFields(JsonGenerator json, Message message) {
+    static void writeFields(JsonGenerator json, Message message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             json.writeName(field.getJsonName());
             if (field.toProto().getProto3Optional() && !message.hasField(field)) {

@@ -16,8 +16,7 @@ import tools.jackson.core.JsonToken;
 /**
  * Reads a {@code TopicRouteData} as clients get it, in either dialect. One thread, one body.
  *
- * <p>It reads token by token, because the mapper's first use would add up to half a second to a client's first lookup
- * and to {@code ns route}, which takes about as long in all.
+ * <p>It reads token by token, because the Java client does without the mapper; see {@code JsonRecords}.
  */
 final class RouteJsonReader {
     private final List<RouteGroup> groups = new ArrayList<>();

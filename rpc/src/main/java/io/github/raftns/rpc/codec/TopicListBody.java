@@ -5,14 +5,14 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 
 /**
  * Encodes and decodes {@code TopicList}, the reply body of {@code ALL_TOPICS} (code 206), in the legacy dialect, in the
  * order given. Any thread.
  *
- * <p>It reads token by token, so that a program which only lists the topics does not wait up to half a second for the
- * mapper.
+ * <p>It reads token by token, because the Java client does without the mapper; see {@code JsonRecords}.
  */
 public final class TopicListBody {
     private static final int NAME_BYTES = 32;
@@ -28,15 +28,21 @@ public final class TopicListBody {
 
     /** @throws BodyException if the body is not a valid {@code TopicList} */
     public static SortedSet<TopicName> decode(EncodedBody body) throws BodyException {
-        return JsonBody.read(body.buffer(), "topic list", TopicListBody::read);
+        return JsonBody.read(body.buffer(), "topic list", parser -> read(parser, TopicName::new));
     }
 
-    private static SortedSet<TopicName> read(JsonParser parser) throws BodyException {
-        SortedSet<TopicName> topics = new TreeSet<>();
+    /** Returns the names as they are, also those that a stock server lists and a node would not accept. */
+    public static SortedSet<String> names(EncodedBody body) throws BodyException {
+        return JsonBody.read(body.buffer(), "topic list", parser -> read(parser, Function.identity()));
+    }
+
+    private static <T extends Comparable<T>> SortedSet<T> read(JsonParser parser, Function<String, T> named)
+            throws BodyException {
+        SortedSet<T> topics = new TreeSet<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (name.equals("topicList")) {
-                TextListJson.read(parser, name).forEach(topic -> topics.add(new TopicName(topic)));
+                TextListJson.read(parser, name).forEach(topic -> topics.add(named.apply(topic)));
             } else {
                 parser.skipChildren();
             }

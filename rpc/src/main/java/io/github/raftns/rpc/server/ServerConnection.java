@@ -664,8 +664,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /**
      * Distinguishes a connection that the peer's host reset from one that the network lost (no route to the host, or
-     * nothing acknowledged for too long). The first says that the process at the other end closed it or is gone; the second
-     * says nothing of it. Stateless.
+     * nothing acknowledged for too long). The first says that the process at the other end closed it or is gone; the
+     * second says nothing of it. Stateless.
      */
     static final class Resets {
         private Resets() {}

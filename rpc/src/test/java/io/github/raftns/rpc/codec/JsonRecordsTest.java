@@ -20,7 +20,7 @@ class JsonRecordsTest {
 
     @Test
     void aValueOfAnotherTypeIsNamedByItsField() {
-        assertRefused("{table:{orders:['x']}}", "the field 'orders' has an unexpected value");
+        assertRefused("{table:{orders:['x']}}", "the field 'orders' has an unexpected value, at line 1, column 17");
     }
 
     @Test

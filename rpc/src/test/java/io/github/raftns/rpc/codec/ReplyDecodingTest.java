@@ -132,6 +132,11 @@ class ReplyDecodingTest {
     }
 
     @Test
+    void aTopicListIsShownEvenWithANameThatNoNodeAccepts() throws BodyException {
+        assertThat(TopicListBody.names(json("{'topicList':['orders',' ']}"))).containsExactly(" ", "orders");
+    }
+
+    @Test
     void failoverGroupsAreReadAsTheyWereWritten() throws Exception {
         FailoverStatus group = TextFormat.parse("""
                 name: "a" master_id: 2 master_address: "h:2" master_epoch: 3 sync_state_set_epoch: 4

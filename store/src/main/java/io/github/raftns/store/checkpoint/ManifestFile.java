@@ -39,12 +39,19 @@ public record ManifestFile(String name, long length, String sha256) {
     /** Reads the whole file, and describes it. */
     static ManifestFile of(Path file) {
         try (InputStream content = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = newDigest();
             long length = content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
             return new ManifestFile(
                     file.getFileName().toString(), length, HexFormat.of().formatHex(digest.digest()));
         } catch (IOException e) {
             throw Disk.fault("read", file, e);
+        }
+    }
+
+    /** Returns the digest for the files and for the manifest's own lines. */
+    static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

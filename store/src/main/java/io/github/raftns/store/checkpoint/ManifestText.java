@@ -5,8 +5,6 @@ import io.github.raftns.store.StoreFault;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -117,11 +115,7 @@ final class ManifestText {
 
     /** Returns what the last line says about the lines before it. */
     static String checksum(byte[] lines) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(lines));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(ManifestFile.newDigest().digest(lines));
     }
 
     private static ManifestFile file(String line) {

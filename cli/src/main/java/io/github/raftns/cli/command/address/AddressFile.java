@@ -96,8 +96,10 @@ final class AddressFile {
             boolean hasNoMapping = words.isEmpty()
                     || words.equals(AddressListCommand.COLUMNS)
                     || (isListed && words.get(3).equals(AddressListCommand.NONE));
+            // A row of 'ns address list' has the name that the broker really has.
+            String typed = isListed ? content.replaceFirst(WORD.pattern(), "") : content;
             Optional<String> mistyped =
-                    text.isCertain(content) ? Lookalikes.problem(content) : Optional.of(TextFile.NOT_UNICODE);
+                    text.isCertain(content) ? Lookalikes.problem(typed) : Optional.of(TextFile.NOT_UNICODE);
             if (mistyped.isPresent()) {
                 addProblem(place.problem("the line " + mistyped.get()));
             } else if (words.size() == 3) {

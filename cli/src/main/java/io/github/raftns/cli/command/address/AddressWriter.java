@@ -7,14 +7,13 @@ import io.github.raftns.cli.topics.Progress;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.rpc.model.OuterAddressMapping;
-import io.github.raftns.rpc.model.WriteNumber;
 import java.util.List;
 import java.util.Optional;
 
 /** Writes the changes of an {@link AddressPlan}, each as one log entry. Main thread only. */
 final class AddressWriter {
     private static final String NAMESPACE = OuterAddressMapping.NAMESPACE.value();
-    private static final int WRITES_AT_ONCE = WriteNumber.WINDOW;
+    private static final int WRITES_AT_ONCE = 32;
 
     private final NameServer cluster;
     private final Progress progress;

@@ -21,6 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
@@ -47,7 +48,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     static KvFile read(Path file) throws CliFailure {
         FileText text = TextFile.decode(bytes(file), file.toString());
         try (JsonParser json = JsonRecords.MAPPER.createParser(text.text())) {
-            return new Reading(json, file).file().requireCertain(text, file);
+            return new Reading(json, file).whole().requireCertain(text, file);
         } catch (UnexpectedEndOfInputException end) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
@@ -121,7 +122,15 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             this.json = json;
         }
 
-        KvFile file() throws CliFailure {
+        KvFile whole() throws CliFailure {
+            try {
+                return file();
+            } catch (StreamConstraintsException tooMuch) {
+                throw wrong(JsonRecords.problem(tooMuch)); // which has no place of its own
+            }
+        }
+
+        private KvFile file() throws CliFailure {
             boolean said = false;
             expectObject(json.nextToken(), "the file");
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {

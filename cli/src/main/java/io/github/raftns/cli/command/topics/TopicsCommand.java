@@ -150,7 +150,7 @@ public final class TopicsCommand implements Callable<Integer> {
             return 0;
         }
         try {
-            TopicListBody.decode(answer.value()).forEach(topic -> ns.print(topic.value()));
+            TopicListBody.names(answer.value()).forEach(ns::print);
         } catch (BodyException unreadable) {
             throw new CliFailure(answer.address() + ": its answer cannot be read: " + unreadable.getMessage());
         }

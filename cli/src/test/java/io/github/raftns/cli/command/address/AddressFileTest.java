@@ -59,7 +59,7 @@ class AddressFileTest {
     @ValueSource(strings = {"""
                 BROKER  ID      REGISTERED  OUTER
                 a       0       in:1        mq:1
-                b       1       in:2        none: outer clients get in:2
+                b\u3001x  1    in:2        none: outer clients get in:2
                 c       absent  in:3        mq:9
                 """, """
                 {"brokers":[{"name":"a","id":0,"registered":"in:1","outer":"mq:1"},

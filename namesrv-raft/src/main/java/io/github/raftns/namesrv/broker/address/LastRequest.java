@@ -31,11 +31,11 @@ public record LastRequest(long atNanos, long connection, boolean left, ObservedP
     }
 
     /**
-     * Estimates a broker's registration period as the longest recent gap between its requests, because topic changes cause
-     * extra registrations and so shorter gaps.
+     * Estimates a broker's registration period as the longest recent gap between its requests, because topic changes
+     * cause extra registrations and so shorter gaps.
      *
-     * <p>Each node reports the period with a close, so a new leader knows it too. The default period applies until the node
-     * has seen a full one.
+     * <p>Each node reports the period with a close, so a new leader knows it too. The default period applies until the
+     * node has seen a full one.
      *
      * @param endedNanos when that gap ended
      */

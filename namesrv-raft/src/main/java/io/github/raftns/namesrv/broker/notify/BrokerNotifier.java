@@ -166,7 +166,8 @@ public final class BrokerNotifier implements AutoCloseable {
      * Bounds the resources that notifications to brokers may use.
      *
      * @param unsentMax notifications queued or in flight; further ones are dropped
-     * @param addressesMax broker addresses with an open or pending connection; a notification to a further one is dropped
+     * @param addressesMax broker addresses with an open or pending connection; a notification to a further one is
+     *     dropped
      * @param ageMax a notification not sent this long after its change is given up; connecting counts towards it
      */
     public record NoticeLimits(int unsentMax, int addressesMax, Duration ageMax) {

@@ -63,8 +63,8 @@ public final class HistoryCheck {
     }
 
     /**
-     * Signals that the state on disk was built from entries that are not in this group's log. It is fatal, since no entry
-     * can be applied on top of such a state.
+     * Signals that the state on disk was built from entries that are not in this group's log. It is fatal, since no
+     * entry can be applied on top of such a state.
      */
     static final class ForeignHistory extends RuntimeException {
         private static final long serialVersionUID = 1L;

@@ -116,13 +116,15 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access, Su
     }
 
     /**
-     * Tells whether the {@code Host} of a request is a name that only this cluster can have. A web page can point any name
-     * of its own at a node, and so read the console through a browser in the node's network.
+     * Tells whether the {@code Host} of a request is a name that only this cluster can have. A web page can point any
+     * name of its own at a node, and so read the console through a browser in the node's network.
      */
     private static final class HostNames {
         private HostNames() {}
 
-        /** Returns the name without its port, unless it is an IP address, {@code localhost} or among the given names. */
+        /**
+         * Returns the name without its port, unless it is an IP address, {@code localhost} or among the given names.
+         */
         static Optional<String> foreign(String header, List<String> known) {
             String name = normal(header.replaceFirst(":[0-9]*$", ""));
             boolean isOurs = name.isEmpty() // no browser leaves the header out
