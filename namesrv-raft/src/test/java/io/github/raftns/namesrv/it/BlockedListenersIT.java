@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("FutureReturnValueIgnored") // of callbacks that never end
 class BlockedListenersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int LISTENER_THREADS = 256;
+    private static final int MANY_LISTENERS = 1000;
 
     private final Queue<Thread> blocked = new ConcurrentLinkedQueue<>();
     private volatile CountDownLatch endOfTest = new CountDownLatch(1);
@@ -112,17 +112,17 @@ class BlockedListenersIT {
     }
 
     @Test
-    void callsCompleteWhileEveryListenerThreadIsBlocked() {
+    void callsCompleteWhileAThousandListenersAreBlocked() {
         try (NameServerClient client = NameServerClient.start(options())) {
-            for (int i = 0; i < LISTENER_THREADS + 10; i++) {
+            for (int i = 0; i < MANY_LISTENERS; i++) {
                 client.watch(List.of("Blocked"), update -> block());
             }
-            awaitBlocked(LISTENER_THREADS);
+            awaitBlocked(MANY_LISTENERS);
 
             assertThat(client.async().putKv("listeners", "key", "value")).succeedsWithin(LIMIT);
             assertThat(client.register(broker("full"), List.of(), status -> {}).update(topics("Full")))
                     .succeedsWithin(LIMIT);
-            assertThat(blocked).hasSize(LISTENER_THREADS);
+            assertThat(blocked).hasSize(MANY_LISTENERS);
         }
 
         Cluster.await(LIMIT).until(() -> blocked.stream().noneMatch(Thread::isAlive));

@@ -56,6 +56,7 @@ class MetricsReferenceIT {
                         "127.0.0.1", cluster.member(cluster.leader()).remoting(), HeaderForm.JSON)) {
             cluster.broker("b").withTopics("orders").register(cluster.leader());
             ClientsIT.report(agent, "b", "b");
+            cluster.page(cluster.leader(), "/metrics"); // a node counts collections only from its first scrape on
             System.gc();
             Cluster.await(Cluster.WAIT_LIMIT)
                     .until(() -> cluster.page(cluster.leader(), "/metrics"), text -> text.contains("jvm_gc_pause"))
