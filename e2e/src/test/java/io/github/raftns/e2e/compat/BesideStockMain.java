@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Uses the native client and a stock client in one JVM, and prints what each of them sees. */
 @SuppressWarnings("SystemOut") // the test reads it
@@ -64,10 +65,16 @@ final class BesideStockMain {
         }
     }
 
+    /** A thread that runs a task has no transport on its stack, so this looks until the thread waits for I/O. */
     private static boolean usesEpoll() {
-        return Thread.getAllStackTraces().entrySet().stream()
+        return Stream.generate(Thread::getAllStackTraces)
+                .flatMap(threads -> threads.entrySet().stream())
                 .filter(thread -> thread.getKey().getName().startsWith("raftns-client-io"))
                 .flatMap(thread -> Arrays.stream(thread.getValue()))
-                .anyMatch(frame -> frame.getClassName().endsWith(".EpollIoHandler"));
+                .map(StackTraceElement::getClassName)
+                .filter(type -> type.endsWith(".EpollIoHandler") || type.endsWith(".NioIoHandler"))
+                .findFirst()
+                .orElseThrow()
+                .endsWith(".EpollIoHandler");
     }
 }
