@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.testing.Waits;
+import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -77,10 +78,10 @@ class ClusterScriptIT {
                 "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
                 "start --nodes=1=2 | --nodes needs a number, not '1=2'",
-                "start --wait=5 --port=80 | --port must be 1024 to 45520",
+                "start --wait=2m --port=80 | --port must be 1024 to 45520",
                 "start --port 80 | --port must be 1024 to 45520",
                 "stop --dir= | --dir needs a value",
-                "start --wait=-1 | --wait needs a number, not '-1'",
+                "start --wait=-1 | --wait needs a time such as 90s or 2m, not '-1'",
                 "start --secure=yes | --secure takes no value, not 'yes'",
                 "start --port | --port needs a value",
                 "--nodes 3 | a command is missing",
@@ -113,8 +114,8 @@ class ClusterScriptIT {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .isEqualToIgnoringNewLines(
-                        "cluster: there is no cluster in " + directory + "; 'cluster start' creates one");
+                .isEqualToIgnoringNewLines("cluster: there is no cluster in " + directory + "; `cluster start --dir "
+                        + ShellText.quoted(directory.toString()) + "` creates one");
     }
 
     @Test

@@ -120,6 +120,7 @@ class NsImportKvIT {
                 Arguments.of(
                         "{\"configTable\":{\"n\":{\n\"a\":\"" + "x".repeat(2 << 20) + "\"}}}",
                         "a value is too long or is nested too deeply, at line 2"),
+                Arguments.of("{\"configTable\"\uff1a{}}", "column 15; it has a full-width separator"),
                 Arguments.of("[]", "the file is not an object, at line 1, column 2"),
                 Arguments.of("{}", "there is no 'configTable', at line 1, column 3"),
                 Arguments.of("{\"configTable\":7}", "'configTable' is not an object, at line 1, column 17"),

@@ -3,6 +3,7 @@ package io.github.raftns.cli.cluster;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.rpc.model.FileText;
+import io.github.raftns.rpc.model.ShellText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.StringReader;
@@ -85,11 +86,16 @@ record ClusterDirectory(
                 asked.outer());
     }
 
+    /** Returns a command for a message. It names the directory, since it would otherwise reach the default cluster. */
+    static String command(Path path, String words) {
+        return "`cluster " + words + " --dir " + ShellText.quoted(path.toString()) + "`";
+    }
+
     /** Returns the cluster in the directory, and refuses options that contradict its settings. */
     static ClusterDirectory existing(Path path, Asked asked) throws CliFailure, IOException {
         Path file = path.resolve(SETTINGS);
         if (!Files.isRegularFile(file)) {
-            throw new CliFailure("there is no cluster in " + path + "; 'cluster start' creates one");
+            throw new CliFailure("there is no cluster in " + path + "; " + command(path, "start") + " creates one");
         }
         Properties settings = read(file, "");
         if (!Stream.of("clusterId", "nodes", "basePort").allMatch(settings::containsKey)) {

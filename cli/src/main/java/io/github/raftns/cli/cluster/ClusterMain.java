@@ -4,12 +4,14 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.cli.command.LogSetup;
 import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Timeouts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -125,10 +127,10 @@ final class ClusterMain implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            paramLabel = "S",
-            defaultValue = "60",
-            description = "seconds that start and restart wait for readiness; default ${DEFAULT-VALUE}")
-    private int waitSeconds;
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "how long start and restart wait for readiness; default ${DEFAULT-VALUE}")
+    private Duration wait;
 
     @Option(
             names = {"-f", "--follow"},
@@ -160,7 +162,7 @@ final class ClusterMain implements Callable<Integer> {
         CommandLine line = new CommandLine(new ClusterMain(terminal));
         line.getCommandSpec().version("cluster " + System.getProperty("cluster.version"));
         return line.registerConverter(Integer.class, ClusterMain::number)
-                .registerConverter(int.class, ClusterMain::number)
+                .registerConverter(Duration.class, Timeouts::parseAny)
                 .registerConverter(File.class, ClusterMain::file)
                 .setExpandAtFiles(false) // a directory may start with @
                 .setOverwrittenOptionsAllowed(true)
@@ -189,8 +191,7 @@ final class ClusterMain implements Callable<Integer> {
         switch (action) {
             case HELP -> spec.commandLine().usage(spec.commandLine().getOut());
             case VERSION -> terminal.print(spec.version()[0]);
-            case START ->
-                new ClusterStart(ClusterDirectory.existingOrNew(path(), asked()), terminal).start(waitSeconds);
+            case START -> new ClusterStart(ClusterDirectory.existingOrNew(path(), asked()), terminal).start(wait);
             default -> {
                 return manage(action, ClusterDirectory.existing(path(), asked()));
             }
@@ -205,7 +206,7 @@ final class ClusterMain implements Callable<Integer> {
             case KILL -> control.kill(node(cluster));
             case PAUSE -> control.pause(node(cluster));
             case RESUME -> control.resume(node(cluster));
-            case RESTART -> new ClusterStart(cluster, terminal).restart(node(cluster), waitSeconds);
+            case RESTART -> new ClusterStart(cluster, terminal).restart(node(cluster), wait);
             case LOG -> control.showLog(node(cluster), follow);
             default -> {
                 return control.status();
@@ -334,7 +335,9 @@ final class ClusterMain implements Callable<Integer> {
             return option.longestName() + " needs a value" + SEE_HELP;
         }
         if (wrong.getArgSpec() instanceof OptionSpec option) {
-            String wanted = option.arity().max() == 0 ? " takes no value" : " needs a number";
+            String wanted = option.arity().max() == 0
+                    ? " takes no value"
+                    : option.type() == Duration.class ? " needs a time such as 90s or 2m" : " needs a number";
             String problem =
                     "".equals(wrong.getValue()) ? " needs a value" : wanted + ", not '" + wrong.getValue() + "'";
             return option.longestName() + problem + SEE_HELP;

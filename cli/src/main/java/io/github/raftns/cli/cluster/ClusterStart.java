@@ -4,6 +4,7 @@ import io.github.raftns.cli.NsMain;
 import io.github.raftns.cli.cluster.ClusterDirectory.Port;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FileProblems;
+import io.github.raftns.cli.command.Timeouts;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.SystemTime;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,12 +79,12 @@ final class ClusterStart {
         this.terminal = terminal;
     }
 
-    void start(int waitSeconds) throws CliFailure, IOException {
+    void start(Duration wait) throws CliFailure, IOException {
         requireStopped(); // before the lock, which creates the directory
         try (var _ = cluster.lock()) {
             requireStopped(); // another start may have ended since
             writeFiles();
-            NsResult status = launchAll(waitSeconds);
+            NsResult status = launchAll(wait);
             terminal.print(status.output());
             terminal.print(StartReport.addresses(cluster));
             if (status.code() == NS_MISCONFIGURED) {
@@ -99,10 +101,10 @@ final class ClusterStart {
      * Leaves a node running that is not ready. Without a majority the first of two restarts cannot be ready, and an
      * empty node is not ready until a leader admits it or all nodes are empty and present.
      */
-    void restart(LocalNode node, int waitSeconds) throws CliFailure, IOException {
+    void restart(LocalNode node, Duration wait) throws CliFailure, IOException {
         if (cluster.secure() && !Files.isDirectory(cluster.secrets())) {
-            throw new CliFailure(cluster.secrets() + " is missing; restore it, or run 'cluster stop' and"
-                    + " 'cluster start' for new certificates and keys");
+            throw new CliFailure(cluster.secrets() + " is missing; restore it, or run " + command("stop") + " and "
+                    + command("start") + " for new certificates and keys");
         }
         try (var _ = cluster.lock()) {
             writeKey();
@@ -116,10 +118,14 @@ final class ClusterStart {
             await(
                     "ready",
                     cluster.address(node, Port.REMOTING),
-                    waitSeconds,
-                    "it is left running: see 'cluster log " + node.index() + "'");
+                    wait,
+                    "it is left running: see " + command("log " + node.index()));
             terminal.print(node.name() + " is ready, process " + pid);
         }
+    }
+
+    private String command(String words) {
+        return ClusterDirectory.command(cluster.path(), words);
     }
 
     private void requireStopped() throws CliFailure, IOException {
@@ -131,8 +137,8 @@ final class ClusterStart {
                         .findFirst()
                         .orElse(node);
                 throw new CliFailure(node.name() + " of " + cluster.path() + " already runs (process "
-                        + running.get().pid() + "); use 'cluster restart " + toRestart.index()
-                        + "', or 'cluster stop' first");
+                        + running.get().pid() + "); use " + command("restart " + toRestart.index()) + ", or "
+                        + command("stop") + " first");
             }
         }
         for (LocalNode node : cluster.nodes()) {
@@ -175,7 +181,7 @@ final class ClusterStart {
     }
 
     /** Waits only for a leader, because any other problem that the status shows is mended while the nodes run. */
-    private NsResult launchAll(int waitSeconds) throws CliFailure, IOException {
+    private NsResult launchAll(Duration wait) throws CliFailure, IOException {
         onSignal(() -> {
             if (!isSettled) {
                 terminal.fail("interrupted; stopping the nodes it started");
@@ -191,8 +197,8 @@ final class ClusterStart {
             NsResult status = await(
                     "leader",
                     cluster.addresses(Port.REMOTING),
-                    waitSeconds,
-                    "the nodes are being stopped: see 'cluster log I', or allow more time with --wait");
+                    wait,
+                    "the nodes are being stopped: see " + command("log I") + ", or allow more time with --wait");
             succeeded = true;
             return status;
         } finally {
@@ -224,10 +230,11 @@ final class ClusterStart {
     }
 
     /** Waits with {@code ns status --until}. It fails when the time is up, or as soon as a launched node ends. */
-    private NsResult await(String condition, String addresses, int seconds, String advice)
+    private NsResult await(String condition, String addresses, Duration wait, String advice)
             throws CliFailure, IOException {
         CompletableFuture<NsResult> status = CompletableFuture.supplyAsync(
-                () -> NsResult.of(cluster.statusArguments(addresses, "--wait", seconds + "s", "--until", condition)),
+                () -> NsResult.of(
+                        cluster.statusArguments(addresses, "--wait", Timeouts.text(wait), "--until", condition)),
                 Thread::startVirtualThread);
         CompletableFuture.anyOf(Stream.concat(
                                 Stream.of(status),

@@ -23,7 +23,8 @@ public final class Timeouts {
     /** Parses a time without the limits of a request's timeout, so zero and long times are accepted. */
     public static Duration parseAny(String text) {
         return DurationText.parse(text.matches("\\d+") ? text + "s" : text, ANY_MAX)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a time such as 3s or 500ms"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + text
+                        + "' is not a time such as 3s or 500ms; write a whole number with ms, s, m, h or d"));
     }
 
     /** Writes a time in the form that {@link #parse} reads. */

@@ -7,6 +7,7 @@ import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.Lookalikes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,8 +54,19 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
         } catch (JacksonException wrong) {
-            throw new CliFailure(file + ": " + JsonRecords.problem(wrong) + "; expected: " + FORM + olderCopy(file));
+            throw new CliFailure(file + ": " + JsonRecords.problem(wrong) + lookalike(wrong, text) + "; expected: "
+                    + FORM + olderCopy(file));
         }
+    }
+
+    /** Values may hold any punctuation, so this looks only at the character at which the parser has stopped. */
+    private static String lookalike(JacksonException wrong, FileText text) {
+        long offset = wrong.getLocation() == null ? -1 : wrong.getLocation().getCharOffset();
+        return offset < 0 || offset >= text.text().length()
+                ? ""
+                : Lookalikes.problemAtStart(text.text().substring((int) offset))
+                        .map("; it "::concat)
+                        .orElse("");
     }
 
     /** Returns whether this is the backup that a stock NameServer makes before it rewrites the file. */
