@@ -36,6 +36,11 @@
       <artifactId>raftns-agent</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-client-shaded</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

@@ -672,6 +672,47 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsWritePermissionWiped",cluster="a"}', value: 1}
 
+  - name: backups stop and resume, while in cluster b only a node that lags knows no recent one
+    interval: 1m
+    input_series:
+      - {series: 'raftns_backup_max_age_seconds{cluster="a",instance="n1"}', values: '93600+0x150'}
+      - {series: 'raftns_backup_age_seconds{cluster="a",instance="n1"}', values: '93000+60x99 0+60x50'}
+      - {series: 'raftns_backup_max_age_seconds{cluster="b",instance="n1"}', values: '93600+0x150'}
+      - {series: 'raftns_backup_age_seconds{cluster="b",instance="n1"}', values: '0+60x150'}
+      - {series: 'raftns_backup_age_seconds{cluster="b",instance="n2"}', values: '100000+60x150'}
+      - {series: 'raftns_backup_age_seconds{cluster="b",instance="n3"}', values: '-1+0x150'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 65m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 75m
+        exp_samples:
+          - {labels: '{alertname="RaftnsBackupOverdue",cluster="a"}', value: 1}
+      - expr: *firing
+        eval_time: 105m
+        exp_samples: []
+
+  - name: backups have never worked and only one node expects them, while b takes none and c took one long ago
+    interval: 1m
+    input_series:
+      - {series: 'raftns_backup_max_age_seconds{cluster="a",instance="n1"}', values: '93600+0x90'}
+      - {series: 'raftns_backup_max_age_seconds{cluster="a",instance="n2"}', values: '0+0x90'}
+      - {series: 'raftns_backup_age_seconds{cluster="a",instance="n1"}', values: '-1+0x90'}
+      - {series: 'raftns_backup_age_seconds{cluster="a",instance="n2"}', values: '-1+0x90'}
+      - {series: 'raftns_backup_max_age_seconds{cluster="b",instance="n1"}', values: '0+0x90'}
+      - {series: 'raftns_backup_age_seconds{cluster="b",instance="n1"}', values: '-1+0x90'}
+      - {series: 'raftns_backup_max_age_seconds{cluster="c",instance="n1"}', values: '0+0x90'}
+      - {series: 'raftns_backup_age_seconds{cluster="c",instance="n1"}', values: '9000000+60x90'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 55m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 65m
+        exp_samples:
+          - {labels: '{alertname="RaftnsBackupOverdue",cluster="a"}', value: 1}
+
   - name: the table fills up
     interval: 1m
     input_series:

@@ -131,6 +131,21 @@ groups:
             Finish the rolling upgrade, with the same archive on every node. Until then a node with damaged data may
             not heal. `raftns_build_info` shows each node's version and build.
 
+      # A node that lags may not know the last backup, so one node that knows a recent one is enough.
+      - alert: RaftnsBackupOverdue
+        expr: |
+          max by (cluster, namespace, job) (raftns_backup_max_age_seconds) > 0
+            unless min by (cluster, namespace, job) (raftns_backup_age_seconds >= 0)
+              <= max by (cluster, namespace, job) (raftns_backup_max_age_seconds)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has no backup from the last {{ $value | humanizeDuration }}."
+          description: >-
+            Read `journalctl -u raftns-backup`, or the log of the CronJob's last pod, and start the job again. To
+            expect backups less often or not at all, see "The alert" in the backup guide.
+
   - name: raftns-node
     rules:
       # A pod that is pending is no target, and neither is one that was removed on purpose. It counts as removed if

@@ -102,6 +102,30 @@ outer:
   # NetworkPolicyPeers that may reach this port. If there are none, everyone may.
   clients: []
 
+# A CronJob that backs the cluster up. Its pod has the nodes' image, security contexts, service account, nodeSelector,
+# nodeAffinity and tolerations, and reads the cluster key.
+backup:
+  enabled: false
+  # Required. The name of a PersistentVolumeClaim that you create. The backups go into its root.
+  claim: ""
+  # In the time zone of Kubernetes' controller manager, which is usually UTC.
+  schedule: "0 3 * * *"
+  # The number of backups to keep.
+  keep: 7
+  # The nodes report an older backup as overdue. Keep it a little longer than the schedule's interval.
+  maxAge: 26h
+  resources:
+    requests:
+      cpu: 100m
+      memory: 256Mi
+    limits:
+      memory: 768Mi
+  # These go into the job's pod as they are, such as NS_TLS_CERT and NS_TLS_KEY where nodes demand a certificate.
+  podLabels: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
+
 # Closes the Raft port to everything but the cluster's own pods.
 networkPolicy:
   enabled: true

@@ -38,6 +38,7 @@
       <includes>
         <include>node.properties</include>
         <include>raftns.service</include>
+        <include>raftns-backup.*</include>
         <include>monitoring/*</include>
       </includes>
       <excludes>
@@ -75,6 +76,7 @@
       <includes>
         <include>node.properties</include>
         <include>raftns.service</include>
+        <include>raftns-backup.*</include>
         <include>rocketmq/*.*</include>
       </includes>
       <fileMode>0644</fileMode>
@@ -149,6 +151,7 @@
       <scope>runtime</scope>
       <excludes>
         <exclude>io.github.raftns:raftns-agent</exclude>
+        <exclude>io.github.raftns:raftns-client-shaded</exclude>
         <exclude>org.rocksdb:rocksdbjni</exclude>
       </excludes>
       <fileMode>0644</fileMode>
@@ -163,6 +166,17 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </dependencySet>
+    <!-- With the only library that it needs, so that the directory is a whole class path. -->
+    <dependencySet>
+      <outputDirectory>client</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>io.github.raftns:raftns-client-shaded</include>
+        <include>org.slf4j:slf4j-api</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </dependencySet>
     <dependencySet>
       <outputDirectory>licenses/${artifact.artifactId}</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
@@ -172,7 +186,7 @@
         <includes>
           <include>LICENSE</include>
           <include>META-INF/*LICENSE*</include>
-          <include>META-INF/NOTICE*</include>
+          <include>META-INF/*NOTICE*</include>
         </includes>
       </unpackOptions>
       <fileMode>0644</fileMode>

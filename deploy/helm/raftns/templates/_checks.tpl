@@ -6,6 +6,7 @@
 {{- include "raftns.checkName" . -}}
 {{- include "raftns.checkMemory" . -}}
 {{- include "raftns.checkSettings" . -}}
+{{- include "raftns.checkBackup" . -}}
 {{- include "raftns.checkAgainstRunningCluster" . -}}
 {{- end -}}
 
@@ -94,6 +95,9 @@
   {{- $_ := set $reasons $name "it follows from the Secrets in security" -}}
 {{- end -}}
 {{- $_ := set $reasons "RAFTNS_RAFT_CLUSTER_KEY" (include "raftns.clusterKeyName" . | printf "the key is in the Secret %s") -}}
+{{- if (.Values.backup).enabled -}}
+  {{- $_ := set $reasons "RAFTNS_RAFT_BACKUP_MAX_AGE" "set backup.maxAge" -}}
+{{- end -}}
 {{- $sources := dict -}}
 {{- range $name, $_ := include "raftns.configVariables" . | fromJson -}}
   {{- $_ := set $sources $name "config" -}}
@@ -119,6 +123,19 @@
 {{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" -}}
   {{- if hasKey ($.Values.podLabels | default dict) $label -}}
     {{- fail (printf "podLabels sets %s, by which the Services find the pods. Remove it." $label) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "raftns.checkBackup" -}}
+{{- if and (.Values.backup).enabled (not .Values.backup.claim) -}}
+  {{- include "raftns.refuse" (list
+    "backup.claim is not set. Create a PersistentVolumeClaim for the backups, and name it here."
+    "The chart makes none, so that the backups outlast the release and the nodes' volumes.") -}}
+{{- end -}}
+{{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" -}}
+  {{- if hasKey (($.Values.backup).podLabels | default dict) $label -}}
+    {{- fail (printf "backup.podLabels sets %s, which tells the job's pods from the nodes. Remove it." $label) -}}
   {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -12,6 +12,15 @@
 {{ include "raftns.name" . }}-cluster-key
 {{- end -}}
 
+{{/* The name of a CronJob may have 52 characters. */}}
+{{- define "raftns.backupName" -}}
+{{ include "raftns.name" . | trunc 45 | trimSuffix "-" }}-backup
+{{- end -}}
+
+{{- define "raftns.image" -}}
+{{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- end -}}
+
 {{/* What follows a pod's name in the DNS name of its own Service, whose address outlasts the pod. */}}
 {{- define "raftns.serviceDomain" -}}
 {{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
@@ -55,6 +64,12 @@
 {{/* A selector cannot change, so these name no version. */}}
 {{- define "raftns.selectorLabels" -}}
 app.kubernetes.io/name: raftns
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end -}}
+
+{{/* These differ from the nodes' labels, so that no Service, budget or monitor takes a backup's pod for a node. */}}
+{{- define "raftns.backupLabels" -}}
+app.kubernetes.io/name: raftns-backup
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 

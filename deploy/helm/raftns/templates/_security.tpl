@@ -33,6 +33,20 @@
 {{- toJson $bundles -}}
 {{- end -}}
 
+{{/* The source of a volume that has one trust bundle as ca.crt. */}}
+{{- define "raftns.bundleSource" -}}
+{{- if .secret -}}
+secret:
+  secretName: {{ quote .secret }}
+{{- else -}}
+configMap:
+  name: {{ quote .configMap }}
+{{- end }}
+  items:
+    - key: {{ .key | default "ca.crt" | quote }}
+      path: ca.crt
+{{- end -}}
+
 {{/* The variables that follow from the Secrets unless config or extraEnv sets them, in JSON. */}}
 {{- define "raftns.securityDefaults" -}}
 {{- $secrets := include "raftns.secrets" . | fromJson -}}

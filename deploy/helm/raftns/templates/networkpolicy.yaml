@@ -27,6 +27,14 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- if (.Values.backup).enabled }}
+    - ports:
+        - port: 9876
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "raftns.backupLabels" . | nindent 14 }}
+    {{- end }}
     {{- if (.Values.outer).enabled }}
     - ports:
         - port: 9886

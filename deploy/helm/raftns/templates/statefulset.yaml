@@ -103,7 +103,7 @@ spec:
             {{- end }}
       containers:
         - name: raftns
-          image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+          image: {{ include "raftns.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command:
             - bash
@@ -135,6 +135,10 @@ spec:
             {{- if (.Values.outer).enabled }}
             - name: RAFTNS_RAFT_OUTER_PORT
               value: "9886"
+            {{- end }}
+            {{- if (.Values.backup).enabled }}
+            - name: RAFTNS_RAFT_BACKUP_MAX_AGE
+              value: {{ quote .Values.backup.maxAge }}
             {{- end }}
             - name: RAFTNS_HEAP
               value: {{ quote .Values.heap }}
@@ -213,16 +217,7 @@ spec:
         {{- end }}
         {{- range $volume, $bundle := include "raftns.bundles" . | fromJson }}
         - name: {{ $volume }}
-          {{- if $bundle.secret }}
-          secret:
-            secretName: {{ quote $bundle.secret }}
-          {{- else }}
-          configMap:
-            name: {{ quote $bundle.configMap }}
-          {{- end }}
-            items:
-              - key: {{ $bundle.key | default "ca.crt" | quote }}
-                path: ca.crt
+          {{- include "raftns.bundleSource" $bundle | nindent 10 }}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

@@ -30,8 +30,10 @@ import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -74,13 +76,34 @@ public final class AsyncNameServer {
 
     /** See {@link NameServer#lookup(String)}. */
     public CompletableFuture<Answer<Optional<Route>>> lookup(String topic) {
-        return onCallbackExecutor(backends.routes().lookUp(new TopicName(topic), freshness, timeout));
+        return lookup(new TopicName(topic));
+    }
+
+    /** See {@link NameServer#lookup(TopicName)}. */
+    public CompletableFuture<Answer<Optional<Route>>> lookup(TopicName topic) {
+        return onCallbackExecutor(backends.routes().lookUp(topic, freshness, timeout));
     }
 
     /** See {@link NameServer#lookup(Collection)}. */
     public CompletableFuture<Answer<SortedMap<String, Route>>> lookup(Collection<String> topics) {
-        return onCallbackExecutor(
-                backends.routes().lookUp(topics.stream().map(TopicName::new).toList(), freshness, timeout));
+        return lookup((Iterable<?>) topics);
+    }
+
+    /** See {@link NameServer#lookup(Iterable)}. */
+    public CompletableFuture<Answer<SortedMap<String, Route>>> lookup(Iterable<?> topics) {
+        Set<TopicName> names = topicNames(topics);
+        if (names.isEmpty()) {
+            // A cluster may have no topics. Even an empty answer needs a stamp, which the smallest read gives.
+            Call any = Call.read(RequestCode.GET_KV, freshness, timeout)
+                    .with(fields(new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, "TBW102")));
+            return onCallbackExecutor(backends.reads().ask(any, reply -> {
+                if (reply.code() != ResponseCode.QUERY_NOT_FOUND) {
+                    require(any, reply);
+                }
+                return new Answer<>(Collections.emptySortedMap(), reply.stamp());
+            }));
+        }
+        return onCallbackExecutor(backends.routes().lookUp(names, freshness, timeout));
     }
 
     /** See {@link NameServer#topics}. */
@@ -133,23 +156,38 @@ public final class AsyncNameServer {
         return change(Call.write(RequestCode.DELETE_KV, timeout).with(fields(item(namespace, key))));
     }
 
-    /** See {@link NameServer#putTopic}. */
+    /** See {@link NameServer#putTopic(String, List)}. */
     public CompletableFuture<Stamp> putTopic(String topic, List<RouteQueues> queues) {
+        return putTopic(new TopicName(topic), queues);
+    }
+
+    /** See {@link NameServer#putTopic(TopicName, List)}. */
+    public CompletableFuture<Stamp> putTopic(TopicName topic, List<RouteQueues> queues) {
         TopicRoute route = new TopicRoute(List.of(), queues, new TreeMap<>(), new TreeMap<>(), null);
         return change(Call.write(RequestCode.REGISTER_TOPIC, timeout)
-                .with("topic", new TopicName(topic).value())
+                .with("topic", topic.value())
                 .with(RouteBody.encode(route, BodyDialect.STANDARD)));
     }
 
     /** See {@link NameServer#deleteTopic(String)}. */
     public CompletableFuture<Stamp> deleteTopic(String topic) {
-        return change(Call.write(RequestCode.DELETE_TOPIC, timeout).with("topic", new TopicName(topic).value()));
+        return deleteTopic(new TopicName(topic));
+    }
+
+    /** See {@link NameServer#deleteTopic(TopicName)}. */
+    public CompletableFuture<Stamp> deleteTopic(TopicName topic) {
+        return change(Call.write(RequestCode.DELETE_TOPIC, timeout).with("topic", topic.value()));
     }
 
     /** See {@link NameServer#deleteTopic(String, String)}. */
     public CompletableFuture<Stamp> deleteTopic(String topic, String cluster) {
+        return deleteTopic(new TopicName(topic), cluster);
+    }
+
+    /** See {@link NameServer#deleteTopic(TopicName, String)}. */
+    public CompletableFuture<Stamp> deleteTopic(TopicName topic, String cluster) {
         return change(Call.write(RequestCode.DELETE_TOPIC, timeout)
-                .with("topic", new TopicName(topic).value())
+                .with("topic", topic.value())
                 .with("clusterName", new ClusterName(cluster).value()));
     }
 
@@ -164,6 +202,20 @@ public final class AsyncNameServer {
     }
 
     // --- helpers
+
+    static Set<TopicName> topicNames(Iterable<?> topics) {
+        Set<TopicName> names = new LinkedHashSet<>();
+        for (Object topic : topics) {
+            names.add(
+                    switch (topic) {
+                        case TopicName name -> name;
+                        case String text -> new TopicName(text);
+                        case null, default ->
+                            throw new IllegalArgumentException("a topic must be a TopicName or a String, not " + topic);
+                    });
+        }
+        return names;
+    }
 
     private CompletableFuture<Answer<Integer>> permission(int code, String broker, String count) {
         Call call = Call.write(code, timeout).with("brokerName", new BrokerName(broker).value());

@@ -66,13 +66,27 @@ public class NameServer {
         return read(here.lookup(topic));
     }
 
+    /** Does the same for a name that {@link #topics} has returned. */
+    public final Answer<Optional<Route>> lookup(TopicName topic) {
+        return read(here.lookup(topic));
+    }
+
     /**
      * Looks up the routes of many topics in one round trip.
      *
-     * @param topics at least one
      * @return the routes of those that exist, by topic; unmodifiable
      */
     public final Answer<SortedMap<String, Route>> lookup(Collection<String> topics) {
+        return read(here.lookup(topics));
+    }
+
+    /**
+     * Does the same for all or some of the names that {@link #topics} has returned.
+     *
+     * @param topics each a {@link TopicName} or a {@code String}. With a narrower type, a call with a raw or an empty
+     *     collection would be ambiguous
+     */
+    public final Answer<SortedMap<String, Route>> lookup(Iterable<?> topics) {
         return read(here.lookup(topics));
     }
 
@@ -117,13 +131,28 @@ public class NameServer {
         return change(here.putTopic(topic, queues));
     }
 
+    /** Does the same for a name that {@link #topics} has returned. */
+    public final Stamp putTopic(TopicName topic, List<RouteQueues> queues) {
+        return change(here.putTopic(topic, queues));
+    }
+
     /** Removes a topic from the routes of all brokers. A broker that still has it can register it again. */
     public final Stamp deleteTopic(String topic) {
         return change(here.deleteTopic(topic));
     }
 
+    /** Does the same for a name that {@link #topics} has returned. */
+    public final Stamp deleteTopic(TopicName topic) {
+        return change(here.deleteTopic(topic));
+    }
+
     /** Removes a topic from the brokers of one broker cluster. */
     public final Stamp deleteTopic(String topic, String cluster) {
+        return change(here.deleteTopic(topic, cluster));
+    }
+
+    /** Does the same for a name that {@link #topics} has returned. */
+    public final Stamp deleteTopic(TopicName topic, String cluster) {
         return change(here.deleteTopic(topic, cluster));
     }
 

@@ -14,7 +14,6 @@ import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -107,6 +106,20 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
         return open().watches().watch(named(topics), listener, executor);
     }
 
+    /**
+     * Watches all or some of the names that {@link #topics} has returned.
+     *
+     * @param topics at least one, each a {@link TopicName} or a {@code String}
+     */
+    public RouteWatch watch(Iterable<?> topics, RouteListener listener) {
+        return open().watches().watch(named(topics), listener);
+    }
+
+    /** Starts the same watch, but calls the listener on this executor instead of a thread of its own. */
+    public RouteWatch watch(Iterable<?> topics, RouteListener listener, Executor executor) {
+        return open().watches().watch(named(topics), listener, executor);
+    }
+
     /** Watches all topics, including those created later. */
     public RouteWatch watchAll(RouteListener listener) {
         return open().watches().watch(null, listener);
@@ -125,12 +138,11 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
         return components;
     }
 
-    private static Set<TopicName> named(Collection<String> topics) {
-        if (topics.isEmpty()) {
+    private static Set<TopicName> named(Iterable<?> topics) {
+        Set<TopicName> names = AsyncNameServer.topicNames(topics);
+        if (names.isEmpty()) {
             throw new IllegalArgumentException("no topic to watch; see watchAll");
         }
-        Set<TopicName> names = new LinkedHashSet<>();
-        topics.forEach(topic -> names.add(new TopicName(topic)));
         return names;
     }
 

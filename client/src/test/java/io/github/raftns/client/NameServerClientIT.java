@@ -2,6 +2,7 @@ package io.github.raftns.client;
 
 import static io.github.raftns.client.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.client.api.Answer;
@@ -18,12 +19,15 @@ import io.github.raftns.client.testing.ScriptedSessions;
 import io.github.raftns.client.testing.SocketNode;
 import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.time.SystemTime;
 import java.net.InetAddress;
@@ -32,6 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +67,7 @@ class NameServerClientIT {
         for (SocketNode each : nodes) {
             each.node.script = request -> switch (request.code()) {
                 case RequestCode.LOOKUP_ROUTE, RequestCode.LOOKUP_TOPICS -> routes.apply(request);
+                case RequestCode.GET_KV -> Response.error(ResponseCode.QUERY_NOT_FOUND, "no such item");
                 default -> sessions.apply(request);
             };
         }
@@ -92,6 +99,42 @@ class NameServerClientIT {
             assertThat(broker.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("broker-a");
         }
         await().untilAsserted(() -> assertThat(sessions.open).isEmpty());
+    }
+
+    @Test
+    void theNamesOfTopicsAreTakenBackOneByOneOrTogether() {
+        SortedSet<TopicName> names = new TreeSet<>(List.of(new TopicName("T"), new TopicName("U")));
+        try (NameServerClient connected = NameServerClient.connect(addresses())) {
+            NameServer client = connected.within(NEVER_REACHED);
+
+            assertThat(client.lookup(names.first()).value()).isPresent();
+            assertThat(client.lookup(names).value()).containsOnlyKeys("T");
+            assertThat(client.async().lookup(List.copyOf(names)).join().value()).containsOnlyKeys("T");
+            assertThat(client.lookup(names.headSet(names.first())).value()).isEmpty();
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> client.lookup(List.of(1)))
+                    .withMessageContaining("a TopicName or a String");
+            connected.watch(names, _ -> {}).close();
+            client.putTopic(names.first(), List.of());
+            client.deleteTopic(names.first());
+            client.deleteTopic(names.first(), "DefaultCluster");
+        }
+    }
+
+    /** Overloads for a narrower type than {@code Iterable<?>} would keep some of these calls from compiling. */
+    @Test
+    @SuppressWarnings({"rawtypes", "unchecked"})
+    void callsWithCollectionsOfStringsAreNotAmbiguous() {
+        try (NameServerClient connected = NameServerClient.connect(addresses())) {
+            NameServer client = connected.within(NEVER_REACHED);
+            SortedSet raw = new TreeSet<>(List.of("T"));
+
+            assertThat(client.lookup(raw).isKept()).isFalse();
+            assertThat(client.lookup(new TreeSet<>(List.of("T"))).value()).containsOnlyKeys("T");
+            assertThat(client.lookup(List.of()).value()).isEmpty();
+            assertThat(Optional.of("T").map(client::lookup).orElseThrow().value())
+                    .isPresent();
+        }
     }
 
     @Test

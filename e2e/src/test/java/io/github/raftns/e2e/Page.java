@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 /** Reads the commands of a page of the manual, so that tests run them as they are written. */
 public enum Page {
+    BACKUPS("docs/operations/backups.md"),
     BROKERS("docs/operations/brokers.md"),
     FAILOVER("docs/operations/failover.md"),
     INSTALL("docs/operations/install.md"),

@@ -7,6 +7,9 @@ import io.github.raftns.rpc.inspect.HiddenCallers;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Lookalikes;
+import io.github.raftns.rpc.tls.ClusterKey;
+import io.github.raftns.rpc.tls.NamedFile;
+import io.github.raftns.rpc.tls.TlsFault;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -26,15 +29,20 @@ public final class AdminTokens {
     public static final String HOW_TO_GET = "run ns on a node's host as root or as the node's user,"
             + " or give --token-file with a copy of admin-token from a node's data directory";
 
-    private static final int TOKEN_BYTES_MAX = 1024;
+    private static final int FILE_BYTES_MAX = 64 << 10;
 
     private AdminTokens() {}
 
+    /** Reads a token, or derives it from the cluster key, which a job can get without a node's data directory. */
     static AdminToken read(Path file) throws CliFailure {
         String advice = "give a copy of admin-token from a node's data directory";
-        FileText text = TextFile.read(file, "token file", TOKEN_BYTES_MAX, advice);
+        FileText text = TextFile.read(file, "token file", FILE_BYTES_MAX, advice);
+        Optional<AdminToken> derived = ofClusterKey(file, text.text());
+        if (derived.isPresent()) {
+            return derived.get();
+        }
         String token = text.text().strip();
-        if (!token.matches("\\p{Graph}+")) {
+        if (!token.matches("\\p{Graph}{1,1024}")) {
             String problem = text.isCertain(token)
                     ? Lookalikes.firstIn(token)
                             .map(name -> ", since it has " + name)
@@ -43,6 +51,15 @@ public final class AdminTokens {
             throw new CliFailure(file + " does not hold a token" + problem + "; " + advice);
         }
         return new AdminToken(token);
+    }
+
+    private static Optional<AdminToken> ofClusterKey(Path file, String text) throws CliFailure {
+        try {
+            return ClusterKey.firstSecret(new NamedFile("the cluster key", file), text, AdminToken.PURPOSE)
+                    .map(AdminToken::ofCluster);
+        } catch (TlsFault damaged) {
+            throw new CliFailure(damaged.getMessage());
+        }
     }
 
     /**

@@ -16,17 +16,21 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.scanner.ScannerException;
 
 /**
  * Reads an access key and its secret from a file like RocketMQ's {@code conf/tools.yml}, so that one file serves both
  * {@code ns} and {@code mqadmin}. It accepts YAML, and hence JSON. A value such as {@code 0123} or {@code no} stays
- * text, as in the access policy. No error message quotes a line, since it may hold the secret.
+ * text, as in the access policy, but {@code null} and {@code ~} without quotes are no value. No error message quotes a
+ * line, since it may hold the secret.
  */
 final class CredentialsFile {
     private static final int BYTES_MAX = 64 << 10;
-    private static final String EXPECTED =
+    private static final String EXPECTED_JSON =
+            "expected {\"accessKey\": \"NAME\", \"secretKey\": \"SECRET\"} in JSON, without comments";
+    private static final String EXPECTED_YAML =
             "expected 'accessKey: NAME' or 'secretKey: SECRET' in YAML, with a space after the colon"
                     + " and quotes around a value that begins with punctuation";
 
@@ -62,7 +66,7 @@ final class CredentialsFile {
             String upToIt = text.text().substring(0, text.text().indexOf(control.getCodePoint()) + 1);
             throw notYaml(upToIt.lines().count());
         } catch (YAMLException beyondLimits) {
-            throw new CliFailure(file + ": " + EXPECTED);
+            throw new CliFailure(file + ": " + expected());
         }
         return switch (document) {
             case null -> List.of();
@@ -78,11 +82,18 @@ final class CredentialsFile {
                         && name.getValue().equals(key))
                 .findFirst()
                 .orElseThrow(() -> mistyped(Long.MAX_VALUE)
-                        .orElseGet(() -> new CliFailure(file + " has no line '" + key + ": ...'; add one")));
+                        .orElseGet(() -> new CliFailure(
+                                file + (isJson() ? " has no field \"" + key + "\"" : " has no line '" + key + ": ...'")
+                                        + "; add one")));
         int line = line(entry.getKeyNode().getStartMark());
-        if (!(entry.getValueNode() instanceof ScalarNode value)
-                || value.getValue().isBlank()) {
-            throw new CliFailure(file + ":" + line + ": " + EXPECTED);
+        if (!(entry.getValueNode() instanceof ScalarNode value)) {
+            throw new CliFailure(file + ":" + line + ": " + expected());
+        }
+        if (value.getValue().isBlank()) {
+            throw new CliFailure(file + ":" + line + ": " + key + " is empty; give it a value");
+        }
+        if (value.getTag().equals(Tag.NULL)) {
+            throw new CliFailure(file + ":" + line + ": " + key + " is null; give it a value");
         }
         if (!text.isCertain(value.getValue())) {
             throw new CliFailure(file + ":" + line + ": " + key + " " + TextFile.NOT_UNICODE);
@@ -97,7 +108,15 @@ final class CredentialsFile {
     }
 
     private CliFailure notYaml(long line) {
-        return mistyped(line).orElseGet(() -> new CliFailure(file + ":" + line + ": " + EXPECTED));
+        return mistyped(line).orElseGet(() -> new CliFailure(file + ":" + line + ": " + expected()));
+    }
+
+    private String expected() {
+        return isJson() ? EXPECTED_JSON : EXPECTED_YAML;
+    }
+
+    private boolean isJson() {
+        return text.text().lines().anyMatch(line -> line.stripLeading().startsWith("{"));
     }
 
     /** Looks for the cause of a failure up to this line, because YAML takes a line without a plain colon for text. */

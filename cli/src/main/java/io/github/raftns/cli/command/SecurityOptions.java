@@ -28,7 +28,7 @@ public final class SecurityOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             defaultValue = "${env:NS_TOKEN_FILE}",
-            description = "Be an admin with this copy of admin-token from a node's data directory."
+            description = "Be an admin with this copy of admin-token from a node's data directory, or with cluster.pem."
                     + " Default: NS_TOKEN_FILE, or else the token of a node on this host, if you may read it")
     private Path tokenFile;
 

@@ -34,7 +34,17 @@ class CredentialsFileTest {
     @CsvSource(delimiter = '|', textBlock = """
             accessKey: ops                                         | has no line
             accessKey: ops;hunter2                                 | tools.yml:2: expected
-            accessKey: ops;secretKey:                              | tools.yml:2: expected
+            accessKey: ops;secretKey:                              | tools.yml:2: secretKey is empty
+            accessKey: " ";secretKey: hunter2                      | tools.yml:1: accessKey is empty
+            accessKey: null;secretKey: hunter2                     | tools.yml:1: accessKey is null
+            accessKey: ops;secretKey: ~                            | tools.yml:2: secretKey is null
+            {"accessKey": null, "secretKey": "hunter2"}            | tools.yml:1: accessKey is null
+            {;"accessKey":"ops",;"secretKey":null;}                | tools.yml:3: secretKey is null
+            {"accessKey": "", "secretKey": "hunter2"}              | tools.yml:1: accessKey is empty
+            {"secretKey": "hunter2"}                               | has no field "accessKey"
+            {"accessKey": "ops" "secretKey": "hunter2"}            | in JSON, without comments
+            // ours;{"accessKey": "ops", "secretKey": "hunter2"}   | in JSON, without comments
+            {; // ours;"accessKey": "ops", "secretKey": "hunter2"} | in JSON, without comments
             accessKey: ops;secretKey: "hunter2                     | tools.yml:2: expected
             accessKey=ops;secretKey=hunter2                        | tools.yml:1: expected
             accessKey: ops;secretKey:hunter2                       | tools.yml:2: expected
@@ -72,6 +82,12 @@ class CredentialsFileTest {
                 file(""), "accessKey: no\nsecretKey: 0123 # \u7ba1\u7406\u5458\n", Charset.forName(encoding));
 
         assertThat(CredentialsFile.read(file)).isEqualTo(new Credentials("no", "0123"));
+    }
+
+    @Test
+    void nullInQuotesIsText() throws IOException, CliFailure {
+        assertThat(CredentialsFile.read(file("accessKey: \"null\"\nsecretKey: '~'")))
+                .isEqualTo(new Credentials("null", "~"));
     }
 
     @Test

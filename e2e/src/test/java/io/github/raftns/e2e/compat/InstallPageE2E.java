@@ -110,6 +110,28 @@ final class InstallPageE2E {
         assertThat(mappedFiles()).containsPattern("/var/cache/raftns/\\d+/node\\.aot\n");
     }
 
+    @Test
+    void theTimersJobKeepsTheLastBackupsWhileTheNodeOfItsHostIsDown() throws Exception {
+        configure("1=127.0.0.1:9876:19876");
+        run("/opt/raftns/bin/mqnamesrv -c " + CONFIGURATION + " -Draft.peers=1=127.0.0.1:9877:19877 -DlistenPort=9877"
+                + " -Draft.httpPort=29877 -Draft.dataDir=/var/lib/second > second.log 2>&1 &");
+        run("/opt/raftns/bin/ns status --wait 120s --address 127.0.0.1:9877");
+
+        run(String.join("\n", Page.BACKUPS.indentedLines("A daily backup"))
+                .replaceFirst("NAMESRV_ADDR=[^']*", "NAMESRV_ADDR=127.0.0.1:9876,127.0.0.1:9877"));
+        String first = run("ls /var/lib/raftns-backups");
+        run("echo BACKUPS_KEPT=2 >> /etc/raftns/backup.env");
+        run("systemctl start raftns-backup; systemctl start raftns-backup");
+
+        assertThat(run("ls /var/lib/raftns-backups")).hasLineCount(2).doesNotContain(first);
+        assertThat(run("stat -c '%U %a' /var/lib/raftns-backups /var/lib/raftns-backups/*")
+                        .lines())
+                .containsExactly("raftns 700", "raftns 600", "raftns 600");
+        assertThat(run("systemctl show raftns-backup.timer --property=SubState,Unit,NextElapseUSecRealtime"))
+                .contains("SubState=waiting", "Unit=raftns-backup.service", " 03:");
+        assertThat(run("/opt/raftns/bin/mqnamesrv -c " + CONFIGURATION + " -p")).contains("raft.backupMaxAge=26h");
+    }
+
     private static String commands(String heading) throws IOException {
         return String.join("\n", Page.INSTALL.indentedLines(heading));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the recipe of docs/operations/recovery.md for a digest mismatch on a cluster of {@code bin/cluster}. */
+/** Runs recipes of docs/operations/recovery.md on a cluster of {@code bin/cluster}. */
 @Tag(Group.COMPAT)
 @Timeout(400)
 final class RecoveryPageE2E {
@@ -56,6 +56,23 @@ final class RecoveryPageE2E {
         assertThat(run("bin/ns kv get test key")).isEqualTo("right");
         // The recipe's first command must also succeed if the right node leads already.
         run("bin/ns leader transfer 1; bin/ns leader transfer 1");
+    }
+
+    @Test
+    void aBackupIsRestoredThoughTheNodesMayFoundNoClusterAndAfterwardsTheyStillMayNot() throws Exception {
+        String job = "bin/ns backup --keep 1 data/backups --token-file data/cluster/cluster.pem";
+        run("bin/cluster start --port " + port + "; bin/ns kv put test key saved");
+        run("for node in data/cluster/node-*; do echo raft.bootstrap=never >> $node/node.properties; done");
+        run(job + "; cp data/backups/* data/cluster.backup; bin/ns kv put test key lost");
+
+        run(Page.RECOVERY.block("Backup and restore", 1) + "test -e data/after-restore.backup");
+
+        assertThat(run("bin/ns kv get test key")).isEqualTo("saved");
+        assertThat(run("grep -h -e raft.bootstrap -e raft.restoreFrom data/cluster/node-*/node.properties")
+                        .lines())
+                .containsExactly("raft.bootstrap=never", "raft.bootstrap=never", "raft.bootstrap=never");
+        assertThat(run(job)).doesNotContain("deleted");
+        assertThat(run(job)).containsOnlyOnce("deleted");
     }
 
     private void alter(int node, String value) throws Exception {

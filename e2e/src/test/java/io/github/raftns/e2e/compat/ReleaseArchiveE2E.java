@@ -165,6 +165,7 @@ final class ReleaseArchiveE2E {
                         "agent",
                         "bench",
                         "bin",
+                        "client",
                         "conf",
                         "deploy",
                         "docs",
@@ -180,6 +181,7 @@ final class ReleaseArchiveE2E {
                         "licenses/Netty-NOTICE",
                         "licenses/Protobuf-LICENSE",
                         "licenses/EPL-2.0",
+                        "licenses/raftns-client-shaded/META-INF/NOTICE",
                         "licenses/LevelDB-LICENSE",
                         "licenses/slf4j-api/META-INF/LICENSE.txt"))
                 .allSatisfy(file -> assertThat(top.resolve(file)).isNotEmptyFile());
@@ -191,7 +193,8 @@ final class ReleaseArchiveE2E {
         }
         assertThat(top.resolve("agent").resolve(ApplicationBuild.agentJar().getFileName()))
                 .hasSameBinaryContentAs(ApplicationBuild.agentJar());
-        assertThat(names(top.resolve("conf"))).contains("node.properties", "raftns.service");
+        assertThat(names(top.resolve("conf")))
+                .contains("node.properties", "raftns.service", "raftns-backup.service", "raftns-backup.timer");
         assertThat(names(top.resolve("conf/monitoring")))
                 .containsExactlyInAnyOrder("alerts.yml", "grafana-dashboard.json");
         Map<Boolean, List<String>> jars =
@@ -213,6 +216,21 @@ final class ReleaseArchiveE2E {
         assertThat(release.run(Map.of("RAFTNS_RAFT_HTTP_PORT", "7001"), "mqnamesrv", "-DlistenPort=7002", "-p")
                         .out())
                 .contains("raft.httpPort=7001", "listenPort=7002");
+    }
+
+    @Test
+    void theFirstExampleOfTheClientsPageRunsWithTheArchivesClient() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        int port = FreePorts.clusterBase(1);
+        start(1, port);
+        Path top = release.directory();
+        Matcher example = CODE_BLOCK.matcher(Files.readString(top.resolve("docs/client.md")));
+        assertThat(example.find()).isTrue();
+        Path source = Files.writeString(scratch.resolve("Lookup.java"), example.group(1));
+
+        assertThat(Command.run(
+                        THIS_JDK + "/bin/java", "-cp", top + "/client/*", source.toString(), "127.0.0.1:" + port))
+                .contains("TopicTest has no route");
     }
 
     /** Only the ports differ from the README's, so that the test needs no fixed ones. */

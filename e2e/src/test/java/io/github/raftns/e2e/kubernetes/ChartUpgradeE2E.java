@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.e2e.Page;
+import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.rpc.tls.NamedFile;
 import io.github.raftns.rpc.tls.PrivateFiles;
@@ -28,7 +30,8 @@ final class ChartUpgradeE2E {
     private final Chart chart = Chart.forNewCluster()
             .set("serviceAccountName=nodes,persistence.size=1.5Gi,config.raft.tls.mode=enforcing")
             .set("security.raftTlsSecret=raft,security.raftTrustBundle.secret=ca,security.tlsSecret=tls")
-            .set("security.trustBundle.configMap=bundle,security.trustBundle.key=all.pem");
+            .set("security.trustBundle.configMap=bundle,security.trustBundle.key=all.pem")
+            .set("backup.enabled=true,backup.claim=backups");
 
     private ControlPlane kubernetes;
 
@@ -38,6 +41,17 @@ final class ChartUpgradeE2E {
         kubernetes.kubectl("create", "serviceaccount", "nodes");
         upgrade("image.tag=a");
         awaitTags("a a a");
+    }
+
+    /** No pod runs here, so the page's commands stop before they wait for one. */
+    @Test
+    void theJobThatFetchesABackupMountsTheClaimAndTakesNoBackup() throws Exception {
+        String commands = Page.KUBERNETES.block("A daily backup", 2).split("&&", 2)[0];
+
+        Command.run("env", "KUBECONFIG=" + kubernetes.kubeconfig(), kubernetes.cacheVariable(), "bash", "-c", commands);
+
+        assertThat(kubernetes.kubectl("get", "job/fetch", "--output=jsonpath={.spec.template.spec}"))
+                .contains("\"command\":[\"sleep\",", "\"claimName\":\"backups\"");
     }
 
     @Test

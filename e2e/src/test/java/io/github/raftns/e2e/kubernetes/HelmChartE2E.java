@@ -112,6 +112,31 @@ final class HelmChartE2E {
     }
 
     @Test
+    void theBackupJobIsOffByDefaultAndReachesEveryPodWithoutPassingForANode() throws Exception {
+        assertThat(chart.render().all("CronJob")).isEmpty();
+        assertThat(chart.render().environment()).doesNotContainKey("RAFTNS_RAFT_BACKUP_MAX_AGE");
+
+        Chart withJob = chart.set("backup.enabled=true,backup.claim=mine,backup.keep=3,security.tlsSecret=tls");
+        assertThat(withJob.lint()).contains("0 chart(s) failed");
+        Manifests manifests = withJob.render();
+
+        assertThat(manifests.environment()).containsEntry("RAFTNS_RAFT_BACKUP_MAX_AGE", "26h");
+        YamlNode pod = manifests.only("CronJob").at("spec", "jobTemplate", "spec", "template");
+        YamlNode container = pod.items("spec", "containers").getFirst();
+        assertThat(container.text("command")).isEqualTo("[ns, backup, --keep, 3, --wait, 5m, /backups]");
+        assertThat(container.text("env"))
+                .contains("raftns-0.", ";raftns-1.", ";raftns-2.", "cluster-key/cluster.pem", "remoting-trust/ca.crt");
+        assertThat(pod.text("spec", "volumes"))
+                .contains("claimName=mine", "secretName=raftns-cluster-key, defaultMode=" + 0b100_100_000)
+                .contains("{secretName=tls, items=[{key=ca.crt, path=ca.crt}]}");
+        assertThat(pod.at("spec", "securityContext")).isEqualTo(manifests.pod().at("spec", "securityContext"));
+        assertThat(pod.text("metadata", "labels", "app.kubernetes.io/name"))
+                .isNotEqualTo(manifests.pod().text("metadata", "labels", "app.kubernetes.io/name"));
+        assertThat(manifests.only("NetworkPolicy").text("spec", "ingress"))
+                .contains("{ports=[{port=9876}], from=[{podSelector={matchLabels=" + pod.text("metadata", "labels"));
+    }
+
+    @Test
     void byDefaultPodsAreKeptApartEvictedOneAtATimeAndWithoutPrivileges() throws Exception {
         Manifests manifests = chart.render();
 
@@ -278,6 +303,10 @@ final class HelmChartE2E {
                     resources.limits.memory=2000m              | Set at least 1280Mi
                     persistence.enabled=false                  | not allowed
                     persistence.size=4GB                       | does not match pattern
+                    backup.enabled=true                        | Create a PersistentVolumeClaim
+                    backup.keep=0                              | minimum
+                    backup.maxAge=1w                           | does not match pattern
+                    backup.enabled=true,backup.claim=a,config.raft.backupMaxAge=1h | set backup.maxAge
                     antiAffinity=soft                          | must be one of
                     fullnameOverride=Names.1                   | must start with a letter
                     config.raft.bootstrap=majority             | set bootstrapUntil

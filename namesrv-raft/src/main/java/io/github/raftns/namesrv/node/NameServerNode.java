@@ -54,6 +54,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -274,16 +275,22 @@ public final class NameServerNode implements AutoCloseable {
         if (obstacle.isPresent()) {
             return AdminReplies.now(AdminResult.REFUSED, obstacle.get());
         }
-        if (!request.hasBeginBackup() && !request.hasReadBackup()) {
-            return raftPort.waitingFor()
-                    .map(why -> AdminReplies.now(AdminResult.UNAVAILABLE, why))
-                    .orElseGet(() -> lifecycle.administer(request));
-        }
+        return switch (request.getCommandCase()) {
+            case BEGIN_BACKUP -> whileServing(parts -> parts.backups.begin(request.getBeginBackup()));
+            case READ_BACKUP -> whileServing(parts -> parts.backups.read(request.getReadBackup()));
+            case EXPECT_BACKUPS -> whileServing(parts -> parts.backupRecords.expect());
+            case RECORD_BACKUP -> whileServing(parts -> parts.backupRecords.recordWritten());
+            default ->
+                raftPort.waitingFor()
+                        .map(why -> AdminReplies.now(AdminResult.UNAVAILABLE, why))
+                        .orElseGet(() -> lifecycle.administer(request));
+        };
+    }
+
+    private CompletionStage<AdminReply> whileServing(Function<NodeAssembly, CompletionStage<AdminReply>> command) {
         return runtime()
                 .filter(NodeRuntime::isServing)
-                .map(running -> request.hasBeginBackup()
-                        ? running.parts().backups.begin(request.getBeginBackup())
-                        : running.parts().backups.read(request.getReadBackup()))
+                .map(running -> command.apply(running.parts()))
                 .orElseGet(() -> AdminReplies.now(
                         AdminResult.UNAVAILABLE,
                         "this node is not serving: " + readiness().why()));

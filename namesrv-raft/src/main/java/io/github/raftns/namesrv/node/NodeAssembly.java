@@ -157,6 +157,7 @@ final class NodeAssembly {
 
     final ClusterMembers members;
     final BackupExports backups;
+    final BackupRecords backupRecords;
     final MemberState memberState;
 
     final StorageWatch storage;
@@ -246,6 +247,8 @@ final class NodeAssembly {
                         probe, new ReachableAddressFile(config.dataDirectory(), diskTime), notifier::ask),
                 metrics);
 
+        backupRecords = new BackupRecords(
+                disk.clusterId().orElseThrow(), config.health().backupMaxAge(), views, core.submitter(), time);
         compared = new ComparedStates(replication.digests(), time);
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         memberState = new MemberState(core.isolation()::isIsolated);

@@ -397,6 +397,10 @@ public final class NodeCore {
         return loopLag;
     }
 
+    WriteSubmitter submitter() {
+        return submitter;
+    }
+
     WatchManager watches() {
         return watches;
     }

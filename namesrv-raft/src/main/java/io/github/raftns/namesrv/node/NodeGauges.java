@@ -47,6 +47,7 @@ final class NodeGauges {
         registerBrokerTrouble(parts.metrics, parts);
         registerFailover(parts.metrics, parts);
         registerApplications(parts);
+        registerBackups(parts.metrics, parts.backupRecords);
         registerHealth(parts.metrics, parts, readiness);
         registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
@@ -220,6 +221,17 @@ final class NodeGauges {
                 brokers,
                 labels,
                 BrokerApplications::getAvoiding);
+    }
+
+    private static void registerBackups(NodeMetrics metrics, BackupRecords backups) {
+        metrics.gauge(
+                "raftns.backup.age.seconds",
+                "Time since ns backup last wrote a whole backup of the cluster; -1 if never",
+                backups::ageSeconds);
+        metrics.gauge(
+                "raftns.backup.max.age.seconds",
+                "Age at which the last backup is overdue; 0 if no backups are expected",
+                backups::maxAgeSeconds);
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {

@@ -77,7 +77,7 @@ final class NodeKeys {
     /** Derives the secrets from the key in use. Call it after {@link #load}, and whenever the key has changed. */
     synchronized NodeSecrets secrets() {
         clusterTokens =
-                derived("admin token").stream().map(AdminToken::ofCluster).toList();
+                derived(AdminToken.PURPOSE).stream().map(AdminToken::ofCluster).toList();
         return new NodeSecrets(
                 tokenFile.accepted(clusterTokens), tokenPath().toString(), derived("requests between nodes"));
     }

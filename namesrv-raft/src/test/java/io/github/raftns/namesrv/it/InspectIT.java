@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.it.CommandLine.Result;
 import io.github.raftns.namesrv.replication.backup.BackupFile;
 import io.github.raftns.namesrv.testing.ZippedDirectory;
+import io.github.raftns.rpc.model.Digests;
 import io.github.raftns.store.Disk;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,6 +58,46 @@ class InspectIT {
 
         assertThat(BackupFile.verify(backup).featureLevel()).isPositive();
         assertThat(sizesAndTimes()).isEqualTo(before);
+        data = backup;
+        assertThat(inspect(0)).containsPattern("condition +intact").contains("kv=27");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2.0, 1", "0.3.0, 2", "0.4.0, 3", "0.5.0, 4", "0.6.0, 5", "0.7.0, 5"})
+    void theBackupOfEveryReleaseIsChecked(String release, int featureLevel) throws IOException {
+        data = Files.write(backup, recordedBackup(release));
+
+        assertThat(inspect(0))
+                .containsPattern("condition +intact")
+                .containsPattern("feature level +" + featureLevel)
+                .contains(" kv=", " topics=");
+        assertThat(inspect(0, "--json")).contains("\"condition\":\"intact\"", "\"timeMillis\":1");
+        assertThat(inspect(0, "--rows", "--prefix", "kv/golden/ch")).isEqualTo("kv/golden/changed value=after\n");
+    }
+
+    @Test
+    void aFileThatCannotBeRestoredGetsOneLineWithTheCause() throws IOException {
+        byte[] whole = recordedBackup("0.7.0");
+        data = Files.write(backup, Arrays.copyOf(whole, 200));
+        assertThat(inspect(1)).contains("it ends after 200 bytes").hasLineCount(1);
+        assertThat(inspect(1, "--rows")).contains("is cut off").hasLineCount(1);
+        assertThat(inspect(2, "--log")).contains("--log needs a data directory").hasLineCount(1);
+
+        Files.writeString(backup, "raft.nodeId=1");
+        assertThat(inspect(1)).contains("is not a raftns backup").hasLineCount(1);
+
+        ByteBuffer newer = ByteBuffer.wrap(whole).putInt(12, 99);
+        Files.write(
+                backup,
+                newer.put(whole.length - 32, Digests.sha256().digest(Arrays.copyOf(whole, whole.length - 32)))
+                        .array());
+        assertThat(inspect(1)).contains("is whole, but has feature level 99").hasLineCount(1);
+    }
+
+    private static byte[] recordedBackup(String release) throws IOException {
+        try (InputStream recorded = InspectIT.class.getResourceAsStream("/release-" + release + "/cluster.backup")) {
+            return recorded.readAllBytes();
+        }
     }
 
     @Test

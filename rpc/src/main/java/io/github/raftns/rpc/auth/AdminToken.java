@@ -21,6 +21,9 @@ public record AdminToken(String secret) {
     /** The header that carries it on the HTTP port. */
     public static final String HEADER = "Raftns-Token";
 
+    /** The purpose for which the cluster's token is derived from the cluster key. */
+    public static final String PURPOSE = "admin token";
+
     private static final String PREFIX = "raftns-";
     private static final String CLUSTER_PREFIX = PREFIX + "cluster-";
     private static final int RANDOM_BYTES = 32;

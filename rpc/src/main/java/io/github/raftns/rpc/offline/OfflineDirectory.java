@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +42,13 @@ public interface OfflineDirectory extends AutoCloseable {
     interface Opener {
         /** @throws OfflineFailure when it is no data directory, a node runs on it, or this user may not read it */
         OfflineDirectory open(Path directory) throws OfflineFailure;
+
+        /**
+         * Verifies a backup file, and then visits the rows whose keys start with the prefix.
+         *
+         * @throws OfflineFailure when the file is no backup, is cut off or altered, or is too new for this release
+         */
+        BackupContent readBackup(Path file, String prefix, Consumer<Row> visitor) throws OfflineFailure;
     }
 
     /** Gives the rows of one state. */

@@ -68,6 +68,13 @@ public final class ClusterKey {
         return encodedKeys.stream().map(encoded -> derive(encoded, purpose)).toList();
     }
 
+    /** Returns the secret of the first private key in the text of a file, or nothing if it has none. */
+    public static Optional<String> firstSecret(NamedFile file, String text, String purpose) throws TlsFault {
+        return Pem.privateKeys(file, StandardCharsets.ISO_8859_1.encode(text)).stream()
+                .findFirst()
+                .map(encoded -> derive(encoded, purpose));
+    }
+
     private static String derive(byte[] encodedKey, String purpose) {
         try {
             Mac mac = Mac.getInstance(DERIVATION);

@@ -9,6 +9,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.BackupItems;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
@@ -149,6 +150,7 @@ public final class CompareCommand implements Callable<Integer> {
         return nodes.kvNamespaces(here).stream()
                 .filter(namespace ->
                         !namespace.equals(UnorderedTopics.NAMESPACE) && !namespace.equals(MasterOrder.NAMESPACE))
+                .filter(namespace -> !namespace.equals(BackupItems.NAMESPACE))
                 .toList();
     }
 

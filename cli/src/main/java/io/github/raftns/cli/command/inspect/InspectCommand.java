@@ -4,6 +4,7 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.manage.BackupTarget;
+import io.github.raftns.rpc.offline.BackupContent;
 import io.github.raftns.rpc.offline.DirectorySummary.LogRange;
 import io.github.raftns.rpc.offline.DirectorySummary.StoreKind;
 import io.github.raftns.rpc.offline.OfflineDirectory;
@@ -12,11 +13,14 @@ import io.github.raftns.rpc.offline.OfflineDirectory.State;
 import io.github.raftns.rpc.offline.OfflineFailure;
 import io.github.raftns.rpc.time.SystemTime;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -27,14 +31,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Implements {@code ns inspect}, which reads a data directory with the server's code and asks no node. */
+/** Implements {@code ns inspect}, which reads a data directory or a backup with the server's code and asks no node. */
 @Command(
         name = "inspect",
         description = {
-            "Reads the data directory of a stopped node, without changing it.",
+            "Checks a backup file, or a stopped node's data directory, without changing it.",
             "It prints a summary, the log or the rows, or saves the state as a backup."
         },
         footer = {
+            "  ns inspect raftns.backup",
             "  ns inspect /var/lib/raftns/data",
             "  ns inspect data --log --last 20",
             "  ns inspect data/set-aside/20260102T030405Z-damaged --rows --prefix kv/",
@@ -47,7 +52,7 @@ public final class InspectCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "A raft.dataDir, or a folder in its set-aside.")
+    @Parameters(paramLabel = "PATH", description = "A backup file, a raft.dataDir, or a folder in its set-aside.")
     private Path path;
 
     @Option(names = "--log", description = "Print the log entries, one on each line.")
@@ -99,6 +104,32 @@ public final class InspectCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new CliFailure(
                         "inspect needs the server's jars on the class path; run bin/ns of a release or a checkout"));
+        try {
+            return Files.isRegularFile(path) ? inspectBackup(opener) : inspectDirectory(opener);
+        } catch (OfflineFailure failure) {
+            throw new CliFailure(failure.getMessage());
+        }
+    }
+
+    private int inspectBackup(OfflineDirectory.Opener opener) throws OfflineFailure {
+        for (String option : List.of("--log", "--backup", "--store", "--apply-log")) {
+            require(!isGiven(option), option + " needs a data directory, and " + path + " is a file");
+        }
+        BackupContent content;
+        if (rows) {
+            InspectPrinter printer = new InspectPrinter(ns);
+            content = opener.readBackup(path, prefix, printer::printRow);
+            noteIfNoRow(printer);
+        } else {
+            Map<String, Long> kinds = new TreeMap<>();
+            content = opener.readBackup(path, "", row -> InspectPrinter.count(row, kinds));
+            BackupSummary.of(path, content, kinds).print(ns, now());
+        }
+        content.problems().forEach(ns::note);
+        return content.problems().isEmpty() ? 0 : 1;
+    }
+
+    private int inspectDirectory(OfflineDirectory.Opener opener) throws OfflineFailure, CliFailure {
         try (OfflineDirectory directory = opener.open(path)) {
             try {
                 run(directory);
@@ -111,8 +142,6 @@ public final class InspectCommand implements Callable<Integer> {
             ns.note("if files are damaged, the node heals from the leader at its start; if no other node has the data,"
                     + " save what is left with --backup FILE --apply-log, and see docs/operations/recovery.md");
             return 1;
-        } catch (OfflineFailure failure) {
-            throw new CliFailure(failure.getMessage());
         }
     }
 
@@ -127,7 +156,7 @@ public final class InspectCommand implements Callable<Integer> {
         require(from >= 0 && to >= 0, "an index cannot be negative: " + Math.min(from, to));
         require(from <= to, "--from " + from + " is after --to " + to);
         require(last > 0, "--last must be at least 1, not " + last);
-        require(!path.toString().isEmpty(), "DIR is empty");
+        require(!path.toString().isEmpty(), "PATH is empty");
     }
 
     private void requireWith(List<String> options, String... modes) {
@@ -177,10 +206,14 @@ public final class InspectCommand implements Callable<Integer> {
     private void printRows(OfflineDirectory directory, InspectPrinter printer) throws OfflineFailure {
         State state = directory.state(Optional.ofNullable(store), applyLog);
         state.forEachRow(prefix, printer::printRow);
+        noteIfNoRow(printer);
+        ns.note(InspectPrinter.describe(state.coverage()));
+    }
+
+    private void noteIfNoRow(InspectPrinter printer) {
         if (printer.isEmpty()) {
             ns.note("no row has a key that starts with '" + prefix + "'");
         }
-        ns.note(InspectPrinter.describe(state.coverage()));
     }
 
     private void saveBackup(OfflineDirectory directory, InspectPrinter printer) throws OfflineFailure, CliFailure {
@@ -192,7 +225,7 @@ public final class InspectCommand implements Callable<Integer> {
             try (BackupTarget target = BackupTarget.create(backup, force)) {
                 State state = directory.state(Optional.ofNullable(store), applyLog);
                 Backup written = state.writeBackup(target.temporary(), now());
-                target.publish();
+                target.publish(backup);
                 printer.printBackup(backup, written, state.coverage());
             }
         } catch (IOException unwritable) {

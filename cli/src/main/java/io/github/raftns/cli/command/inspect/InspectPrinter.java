@@ -103,6 +103,15 @@ final class InspectPrinter {
                         : ", which cannot be applied");
     }
 
+    static String condition(List<String> problems) {
+        return problems.isEmpty() ? "intact" : "damaged";
+    }
+
+    /** Counts a row under the first part of its key. */
+    static void count(Row row, Map<String, Long> kinds) {
+        kinds.merge(row.key().split("/", 2)[0], 1L, Long::sum);
+    }
+
     static String entries(long first, long last) {
         if (last < first) {
             return "no entries";

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Prints what {@code ns inspect} shows without options.
+ * Prints what {@code ns inspect} shows of a directory without options.
  *
  * @param coverage of the state that {@code --rows} would print, if a store is verified
  * @param rows the number of rows of each kind in that state
@@ -39,7 +39,7 @@ record InspectSummary(
             State state = directory.state(Optional.empty(), false);
             coverage = Optional.of(state.coverage());
             state.forEachRow("", row -> {
-                rows.merge(row.key().split("/", 2)[0], 1L, Long::sum);
+                InspectPrinter.count(row, rows);
                 return true;
             });
         }
@@ -62,13 +62,9 @@ record InspectSummary(
         }
     }
 
-    private String condition() {
-        return problems.isEmpty() ? "intact" : "damaged";
-    }
-
     private Table overview() {
         Table table = new Table("directory", Printable.of(path.toString()));
-        table.row("condition", condition());
+        table.row("condition", InspectPrinter.condition(problems));
         parts.identity()
                 .ifPresentOrElse(identity -> addIdentity(table, identity), () -> table.row("identity", UNREADABLE));
         table.row("term", parts.vote().map(vote -> Long.toString(vote.term())).orElse(UNREADABLE));
@@ -115,7 +111,7 @@ record InspectSummary(
         Optional<LogRange> log = parts.log().filter(range -> !range.isEmpty());
         return new Report(
                 path.toString(),
-                condition(),
+                InspectPrinter.condition(problems),
                 identity.map(Identity::format),
                 identity.map(Identity::nodeId),
                 identity.flatMap(Identity::incarnation),

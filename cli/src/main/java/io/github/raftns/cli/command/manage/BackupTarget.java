@@ -19,9 +19,8 @@ import java.security.MessageDigest;
  * on disk. Closing removes the temporary file. Only the owner can read the backup.
  */
 public final class BackupTarget implements AutoCloseable {
-    private static final int CHECKSUM_BYTES = 32;
+    static final int CHECKSUM_BYTES = 32;
 
-    private final Path file;
     private final Path temporary;
     private final FileChannel channel;
     private final boolean replace;
@@ -30,8 +29,7 @@ public final class BackupTarget implements AutoCloseable {
     private long expectedBytes;
     private long writtenBytes;
 
-    private BackupTarget(Path file, Path temporary, boolean replace) throws IOException {
-        this.file = file;
+    private BackupTarget(Path temporary, boolean replace) throws IOException {
         this.temporary = temporary;
         this.replace = replace;
         channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
@@ -48,10 +46,15 @@ public final class BackupTarget implements AutoCloseable {
         if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw exists(file);
         }
-        Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), ".ns-backup-", ".tmp");
+        return in(file.toAbsolutePath().getParent(), replace);
+    }
+
+    /** Begins a backup whose name in this directory is not known yet. */
+    static BackupTarget in(Path directory, boolean replace) throws IOException {
+        Path temporary = Files.createTempFile(directory, ".ns-backup-", ".tmp");
         // SIGINT and SIGTERM end the process without closing anything.
         temporary.toFile().deleteOnExit();
-        return new BackupTarget(file, temporary, replace);
+        return new BackupTarget(temporary, replace);
     }
 
     /** Discards what was written, and expects a backup of the given length. */
@@ -80,15 +83,14 @@ public final class BackupTarget implements AutoCloseable {
         }
     }
 
-    /** Verifies the length and the checksum, and moves the file to its name. */
-    void finish() throws CliFailure, IOException {
+    /** Verifies the length and the checksum. */
+    void verify() throws CliFailure {
         if (writtenBytes != expectedBytes) {
             throw damaged("it ends after " + writtenBytes + " of " + expectedBytes + " bytes");
         }
         if (!MessageDigest.isEqual(sha256.digest(), checksum.toByteArray())) {
             throw damaged("its SHA-256 checksum does not match");
         }
-        publish();
     }
 
     /** Returns the temporary file, for a caller that writes and verifies it by itself. */
@@ -97,7 +99,7 @@ public final class BackupTarget implements AutoCloseable {
     }
 
     /** Syncs the file, and moves it to its name. */
-    public void publish() throws CliFailure, IOException {
+    public void publish(Path file) throws CliFailure, IOException {
         channel.force(true);
         if (replace) {
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
@@ -122,9 +124,9 @@ public final class BackupTarget implements AutoCloseable {
         }
     }
 
-    private CliFailure damaged(String reason) {
-        return new CliFailure("the downloaded backup is damaged: " + reason + "; " + file
-                + " was not written, so repeat the command");
+    private static CliFailure damaged(String reason) {
+        return new CliFailure(
+                "the downloaded backup is damaged: " + reason + "; no file was written, so repeat the command");
     }
 
     private static CliFailure exists(Path file) {

@@ -130,7 +130,10 @@ public final class ConfigReader {
                 tableBytesMax,
                 lifecycle,
                 sockets,
-                new HealthConfig(values.value(Settings.STUCK_AFTER), values.value(Settings.MIN_FREE_BYTES)),
+                new HealthConfig(
+                        values.value(Settings.STUCK_AFTER),
+                        values.value(Settings.MIN_FREE_BYTES),
+                        values.optional(Settings.BACKUP_MAX_AGE)),
                 liveness(),
                 failover,
                 outer,

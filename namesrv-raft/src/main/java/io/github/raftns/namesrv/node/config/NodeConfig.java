@@ -96,8 +96,9 @@ public record NodeConfig(
      *
      * @param stuckAfter how long a vital thread may make no progress
      * @param minFreeBytes the least free space on the data directory's file system; 0 disables the check
+     * @param backupMaxAge the age at which the last backup is overdue
      */
-    public record HealthConfig(Duration stuckAfter, long minFreeBytes) {}
+    public record HealthConfig(Duration stuckAfter, long minFreeBytes, Optional<Duration> backupMaxAge) {}
 
     /**
      * Holds the settings that decide how a node founds or joins a cluster.

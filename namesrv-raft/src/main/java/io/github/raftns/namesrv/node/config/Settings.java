@@ -126,6 +126,8 @@ final class Settings {
             add(Setting.of("raft.stuckAfter", "5s", Values.DURATION, Values::positiveDuration));
     static final Setting<Long> MIN_FREE_BYTES =
             add(Setting.of("raft.minFreeBytes", "256m", Values.SPACE + "; 0 disables the check", Values::space));
+    static final Setting<Duration> BACKUP_MAX_AGE =
+            add(Setting.of("raft.backupMaxAge", "", Values.DURATION, Values::positiveDuration));
 
     static final Setting<Path> LOG_DIR =
             add(Setting.of("raft.logDir", "", "a directory without %, $ or \\ in its path", Values::logDirectory)

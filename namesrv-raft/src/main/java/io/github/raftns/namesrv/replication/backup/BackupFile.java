@@ -30,8 +30,12 @@ import java.util.HexFormat;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 
 /**
@@ -46,6 +50,9 @@ public final class BackupFile {
     static final int FIELD_BYTES_MAX = 64 << 20;
 
     private static final byte[] MAGIC = "RAFTNSBK".getBytes(StandardCharsets.US_ASCII);
+    private static final int HEADER_BYTES = 96;
+    private static final int GZIP_HEADER_BYTES = 10;
+    private static final int GZIP_TRAILER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 32;
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -208,9 +215,35 @@ public final class BackupFile {
                 .transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
         byte[] stored = new FileRange(channel, checksumAt, checksumAt + CHECKSUM_BYTES).readAllBytes();
         if (!Arrays.equals(stored, sha256.digest())) {
-            throw BackupUnreadable.damaged(file, "its checksum does not match");
+            throw BackupUnreadable.damaged(file, "its checksum does not match, and " + findDamage(channel));
         }
         return HexFormat.of().formatHex(stored);
+    }
+
+    /** Says where a file with a wrong checksum is damaged. The header gives no length, but the rows mark their end. */
+    private static String findDamage(FileChannel channel) throws IOException {
+        long size = channel.size();
+        int rowsAt = HEADER_BYTES + GZIP_HEADER_BYTES;
+        try (Inflater inflater = new Inflater(true);
+                CheckedInputStream rows = new CheckedInputStream(
+                        new InflaterInputStream(new FileRange(channel, rowsAt, size), inflater, BUFFER_BYTES),
+                        new CRC32())) {
+            rows.transferTo(OutputStream.nullOutputStream());
+            long trailerAt = rowsAt + inflater.getBytesRead();
+            int storedCrc =
+                    Integer.reverseBytes(new DataInputStream(new FileRange(channel, trailerAt, size)).readInt());
+            if (storedCrc != (int) rows.getChecksum().getValue()) {
+                return "its rows are changed";
+            }
+            long whole = trailerAt + GZIP_TRAILER_BYTES + CHECKSUM_BYTES;
+            return size == whole
+                    ? "its rows are whole, so its header or its end is changed"
+                    : "it has " + size + " bytes instead of " + whole;
+        } catch (EOFException early) {
+            return "it ends after " + size + " bytes, before the end of its rows";
+        } catch (ZipException broken) {
+            return "its rows are changed";
+        }
     }
 
     private static BackupHeader readHeader(Path file, DataInputStream in, String checksum)

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.disk;
 
 import io.github.raftns.namesrv.replication.config.JvmSettings;
+import io.github.raftns.rpc.offline.BackupContent;
 import io.github.raftns.rpc.offline.OfflineDirectory;
 import io.github.raftns.rpc.offline.OfflineFailure;
 import io.github.raftns.store.Disk;
@@ -9,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Opens a directory for {@code ns inspect}, which finds this class as a service, or says why it is the wrong one. */
+/** Opens a directory or a backup for {@code ns inspect}, which finds this class as a service. */
 public final class OfflineOpener implements OfflineDirectory.Opener {
 
     public OfflineOpener() {}
@@ -36,12 +38,19 @@ public final class OfflineOpener implements OfflineDirectory.Opener {
         });
     }
 
+    @Override
+    public BackupContent readBackup(Path file, String prefix, Consumer<OfflineDirectory.Row> visitor)
+            throws OfflineFailure {
+        return OfflineBackup.read(file, prefix, visitor);
+    }
+
     private static void requireDirectory(Path directory) throws OfflineFailure {
         if (Files.notExists(directory)) {
-            throw new OfflineFailure(directory + " does not exist; name a node's raft.dataDir");
+            throw new OfflineFailure(directory + " does not exist; name a node's raft.dataDir, or a backup file");
         }
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
-            throw new OfflineFailure(directory + " is not a directory; name a node's raft.dataDir");
+            throw new OfflineFailure(directory
+                    + " is neither a directory nor a regular file; name a node's raft.dataDir, or a backup file");
         }
         if (!Files.isReadable(directory) || !Files.isExecutable(directory)) {
             throw new OfflineFailure(directory + " cannot be read by this user; run ns as the node's user");
@@ -69,7 +78,7 @@ public final class OfflineOpener implements OfflineDirectory.Opener {
                     .toList();
         }
         return near.isEmpty()
-                ? "name a node's raft.dataDir, or a folder in its set-aside"
+                ? "name a node's raft.dataDir, a folder in its set-aside, or a backup file"
                 : near.stream().map(Path::toString).collect(Collectors.joining("' or '", "did you mean '", "'?"));
     }
 }

@@ -52,14 +52,19 @@ record OfflineState(
             rows.scan(
                     new byte[0],
                     (key, value) -> StateRows.isAppliedKey(key)
-                            || describe(key, value, prefix).stream()
-                                    .filter(row -> row.key().startsWith(prefix))
-                                    .allMatch(visitor));
+                            || describe(key, value, prefix, problems).stream().allMatch(visitor));
             return null;
         });
     }
 
-    private List<Row> describe(byte[] key, byte[] value, String prefix) {
+    /** Returns the rows in one stored value whose keys start with the prefix. */
+    static List<Row> describe(byte[] key, byte[] value, String prefix, Consumer<String> problems) {
+        return decode(key, value, prefix, problems).stream()
+                .filter(row -> row.key().startsWith(prefix))
+                .toList();
+    }
+
+    private static List<Row> decode(byte[] key, byte[] value, String prefix, Consumer<String> problems) {
         String name = "undecodable/" + HexFormat.of().formatHex(key);
         try {
             name = StateRows.keyText(key);

@@ -61,7 +61,10 @@ final class FoundingRules {
     Step start(MemberReports reports) throws CannotRun {
         if (settings.bootstrap() == Bootstrap.NEVER) {
             return new Step.Wait("the data directory is empty, no cluster answers, and raft.bootstrap=never forbids"
-                    + " founding one" + otherClusters(reports));
+                    + " founding one" + otherClusters(reports)
+                    + (backups.isConfigured()
+                            ? "; for the restore, take that setting out on every node and restart them"
+                            : ""));
         }
         if (listeningSinceNanos.isEmpty()) {
             listeningSinceNanos = OptionalLong.of(clock.nanoTime());

@@ -202,6 +202,7 @@ class ConfigFileTest {
                         node: enableControllerInNamesrv=false
                         node: listenPort=9876
                         node: raft.accessPolicy=
+                        node: raft.backupMaxAge=
                         node: raft.bindAddress=
                         node: raft.bootstrap=all
                         node: raft.brokerTls=false
@@ -368,6 +369,7 @@ class ConfigFileTest {
                 .filteredOn(key -> !StockKeys.OF_CLIENT.contains(key) && !StockKeys.OF_METRICS.contains(key))
                 .containsExactlyInAnyOrder(
                         "raft.accessPolicy",
+                        "raft.backupMaxAge",
                         "raft.clusterId",
                         "raft.httpHosts",
                         "raft.logDir",

@@ -111,10 +111,29 @@ class BackupFileTest {
     void aFileWithAnyByteFlippedIsRefused() throws Exception {
         byte[] whole = backup();
         for (int at = 0; at < whole.length; at++) {
-            byte[] altered = whole.clone();
-            altered[at] = (byte) ~altered[at];
-            assertRefusedWithoutRows(altered, at < FORMAT_AT ? "is not a raftns backup" : "is cut off or altered");
+            assertRefusedWithoutRows(
+                    flipped(whole, at), at < FORMAT_AT ? "is not a raftns backup" : "is cut off or altered");
         }
+    }
+
+    @Test
+    void aWrongChecksumIsTracedToItsCause() throws Exception {
+        byte[] whole = backup();
+        for (int length = 40; length < whole.length - 36; length++) {
+            assertRefused(
+                    Arrays.copyOf(whole, length), "it ends after " + length + " bytes, before the end of its rows");
+        }
+        for (int length : List.of(whole.length - 36, whole.length - 1, whole.length + 1)) {
+            assertRefused(Arrays.copyOf(whole, length), "it has " + length + " bytes instead of " + whole.length);
+        }
+        assertRefused(flipped(whole, INDEX_AT), "its rows are whole, so its header or its end is changed");
+        assertRefused(flipped(whole, HEADER_BYTES + 12), "its rows are changed");
+    }
+
+    private static byte[] flipped(byte[] whole, int at) {
+        byte[] altered = whole.clone();
+        altered[at] = (byte) ~altered[at];
+        return altered;
     }
 
     @Test
