@@ -7,6 +7,7 @@ import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,10 +21,10 @@ class NsStatusIT {
 
         assertThat(ns.code()).isZero();
         assertThat(ns.err()).isEmpty();
-        assertThat(ns.lines()).hasSize(4);
-        assertThat(ns.lines().get(0)).startsWith("NODE  ADDRESS").endsWith("VERSION");
-        assertThat(ns.lines().get(1)).contains("1 ", cluster.node(1).address(), "LEADER", "0123456789abcdef");
-        assertThat(ns.lines().get(3))
+        assertThat(ns.lines()).hasSize(5);
+        assertThat(ns.lines().get(1)).startsWith("NODE  ADDRESS").endsWith("VERSION");
+        assertThat(ns.lines().get(2)).contains("1 ", cluster.node(1).address(), "LEADER", "0123456789abcdef");
+        assertThat(ns.lines().get(4))
                 .contains("3 ", cluster.node(3).address(), "FOLLOWER", "12 ms")
                 .endsWith("  test");
     }
@@ -39,7 +40,8 @@ class NsStatusIT {
                 .setLosses(Losses.newBuilder()
                         .addBrokers(LostBroker.newBuilder().setName("b\n").setAddress("h:1"))
                         .addTopics("audit")
-                        .setTopicCount(30))
+                        .setTopicCount(30)
+                        .setUnwritableTopicCount(2))
                 .build();
 
         Ns ns = Ns.ask(List.of(cluster.node(3)), "status");
@@ -49,9 +51,64 @@ class NsStatusIT {
                 .containsExactly(
                         "ns: warning: Two claim a. Stop one.",
                         "ns: warning: 1 broker is lost: b\\u000a at h:1; to see when, run: ns brokers",
-                        "ns: warning: 30 topics have lost their route, among them audit; to see why, run: ns explain TOPIC");
+                        "ns: warning: 30 topics have lost their route, among them audit; a node's /api/unrouted lists"
+                                + " the others; to see why, run: ns explain TOPIC");
+        assertThat(ns.lines().getFirst()).endsWith("1 lost. Topics: 30 without a route, 2 not writable.");
         assertThat(Ns.ask(cluster.all(), "status", "--json").out())
                 .contains("\"detail\":\"Two claim a.\"", "\"topics\":[\"audit\"],\"topicCount\":30");
+    }
+
+    @Test
+    void everyTopicWithoutARouteIsNamedOrTheWarningSaysWhyNot() {
+        List<String> names = IntStream.range(0, 150).mapToObj(i -> "t" + i).toList();
+
+        assertThat(warningOf(
+                        Losses.newBuilder().addAllTopics(names.subList(0, 40)).setTopicCount(40)))
+                .contains("40 topics have lost their route: " + String.join(", ", names.subList(0, 40)) + "; to see");
+        assertThat(warningOf(Losses.newBuilder()
+                        .addAllTopics(names)
+                        .setTopicCount(157)
+                        .setUnnamedTopicCount(7)))
+                .contains("among them t0, ", "t99; ns status --json names 150; 7 cannot be named, because");
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out()).contains("\"t149\"]");
+        assertThat(warningOf(Losses.newBuilder().setTopicCount(40))).contains("a node of 0.7.0 has answered");
+    }
+
+    private String warningOf(Losses.Builder losses) {
+        FakeNode leader = cluster.node(1);
+        leader.status = leader.status.toBuilder().setLosses(losses).build();
+        return Ns.ask(cluster.all(), "status").err();
+    }
+
+    @Test
+    void theFirstLineSumsUpNodesBrokersAndTopics() {
+        cluster.all()
+                .forEach(node -> node.status =
+                        node.status.toBuilder().setBrokers(6).setTopics(300).build());
+        assertThat(firstLine())
+                .isEqualTo("Nodes: 3 of 3 answer, node 1 leads. Brokers: 6 live. Topics: 300, all with a route.");
+
+        FakeNode leader = cluster.node(1);
+        leader.status = leader.status.toBuilder()
+                .addTroubles("the disk is full")
+                .setFencedBrokers(1)
+                .addGroupProblems("pair has no master")
+                .build();
+        assertThat(firstLine())
+                .startsWith("Nodes: 3 of 3 answer, node 1 leads, 1 with a problem."
+                        + " Brokers: 5 live, 1 fenced, 1 group held or without a master.");
+
+        leader.close();
+        assertThat(firstLine())
+                .startsWith("Nodes: 2 of 3 answer, none of them leads.")
+                .endsWith("This may be out of date: node 2 last heard from a leader 12 ms ago.");
+
+        cluster.all().forEach(FakeNode::close);
+        assertThat(firstLine()).isEqualTo("Nodes: 0 of 3 answer. Brokers and topics: unknown.");
+    }
+
+    private String firstLine() {
+        return Ns.ask(cluster.all(), "status").lines().getFirst();
     }
 
     @Test
@@ -59,9 +116,9 @@ class NsStatusIT {
         Ns ns = Ns.ask(List.of(cluster.node(2)), "status");
 
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines()).hasSize(4);
-        assertThat(ns.lines().get(1)).startsWith("1 ");
-        assertThat(ns.lines().get(3)).startsWith("3 ");
+        assertThat(ns.lines()).hasSize(5);
+        assertThat(ns.lines().get(2)).startsWith("1 ");
+        assertThat(ns.lines().get(4)).startsWith("3 ");
     }
 
     @Test
@@ -71,7 +128,7 @@ class NsStatusIT {
         Ns ns = Ns.run("status", "--address", cluster.node(1).address() + "," + otherName);
 
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines()).hasSize(5);
     }
 
     @Test
@@ -81,8 +138,8 @@ class NsStatusIT {
         Ns ns = Ns.ask(cluster.all(), "status");
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.lines()).hasSize(4);
-        assertThat(ns.lines().get(3))
+        assertThat(ns.lines()).hasSize(5);
+        assertThat(ns.lines().get(4))
                 .startsWith("3 ")
                 .contains(cluster.node(3).address(), "UNREACHABLE", "connection refused");
         assertThat(ns.err()).isEqualToIgnoringNewLines("ns: 1 of 3 nodes cannot be reached");
@@ -97,7 +154,7 @@ class NsStatusIT {
         Ns ns = Ns.run("status", "--address", cluster.node(1).address() + "," + otherName);
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines()).hasSize(5);
         assertThat(ns.err().lines())
                 .containsExactly(
                         "ns: 1 of 3 nodes cannot be reached",
@@ -114,7 +171,7 @@ class NsStatusIT {
         Ns ns = Ns.ask(List.of(alone, cluster.node(2)), "status");
 
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines()).hasSize(2);
+        assertThat(ns.lines()).hasSize(3);
         assertThat(ns.err()).startsWith("ns: " + cluster.node(2).address() + " is not counted");
     }
 
@@ -157,7 +214,7 @@ class NsStatusIT {
         Ns ns = Ns.ask(cluster.all(), "status");
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines()).hasSize(5);
         assertThat(ns.out()).contains("it answers code 1: disk on fire").doesNotContain("at line 1");
     }
 
@@ -178,7 +235,7 @@ class NsStatusIT {
         Ns ns = Ns.ask(cluster.all(), "status");
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines()).hasSize(5);
         assertThat(ns.err())
                 .hasLineCount(1)
                 .startsWith("ns: no node leads; ")
@@ -260,7 +317,7 @@ class NsStatusIT {
         Ns ns = Ns.ask(cluster.all(), "status");
 
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines().get(3)).contains("REPLICA");
+        assertThat(ns.lines().get(4)).contains("REPLICA");
         assertThat(ns.err()).isEqualToIgnoringNewLines("ns: warning: node 3: raft.peers differs");
         assertThat(Ns.ask(cluster.all(), "status", "--json").out())
                 .contains("\"voter\":false,\"troubles\":[],\"warnings\":[\"raft.peers differs\"]");

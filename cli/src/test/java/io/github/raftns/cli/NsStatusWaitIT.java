@@ -33,7 +33,7 @@ class NsStatusWaitIT {
 
         assertThat(ns.err()).isEmpty();
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines()).hasSize(5);
         assertThat(restarted.firstStatuses).isEmpty();
     }
 

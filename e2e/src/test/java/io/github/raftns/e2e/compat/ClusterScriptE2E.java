@@ -97,7 +97,9 @@ final class ClusterScriptE2E {
 
     /** Identity, address, process, role, term and applied index of each; one of them leads. */
     private void aLineForEveryNode(String out, String name, int port, int nodes) throws IOException {
-        List<String> lines = out.lines().takeWhile(line -> !line.isEmpty()).toList();
+        assertThat(out).startsWith("Nodes: " + nodes + " of " + nodes + " answer, node ");
+        List<String> lines =
+                out.lines().skip(1).takeWhile(line -> !line.isEmpty()).toList();
         assertThat(lines).hasSize(1 + nodes);
         assertThat(lines.get(0)).matches("NODE +ADDRESS +PROCESS +ROLE +TERM .* APPLIED .*");
         for (int i = 1; i <= nodes; i++) {

@@ -8,19 +8,25 @@ import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.e2e.Browser;
+import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
+import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -36,8 +42,11 @@ import io.github.raftns.testkit.Group;
 import io.github.raftns.testkit.RawFrame;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -57,11 +66,14 @@ final class ConsoleE2E {
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(90);
     private static final String NO_SIDEWAYS_SCROLLING = "document.documentElement.scrollWidth <= innerWidth";
 
+    private static final Credentials OPERATOR = new Credentials("ops", "lab-secret-of-the-operator");
+    private static final Credentials BROKER = new Credentials("brokers", "lab-secret-of-the-brokers");
+
     /** The words that Chinese operators use as they are, and the commands, keys and files that the texts name. */
     private static final Pattern SAME_IN_CHINESE = Pattern.compile(
             "“ns [a-z ]+”|Broker|Topic|Master|Slave|Leader|Follower|Epoch|SyncStateSet|Controller|RocketMQ|Raft|Java"
                     + "|[Aa]gent|raftns|[KM]iB|namesrvAddr|enableControllerInNamesrv=true|raft\\.controllerPort"
-                    + "|ORDER_TOPIC_CONFIG");
+                    + "|ORDER_TOPIC_CONFIG|UTC");
 
     /** The visible text, without what users and the node have written. */
     private static final String OWN_TEXT = "[...document.body.querySelectorAll('*')]"
@@ -138,6 +150,7 @@ final class ConsoleE2E {
         browser.awaitText("#members", leader.id() + " leader active", shown.id() + " (this node) follower active 0");
         browser.awaitText("#broker-tile .bad", "Running brokers 4 of 5 1 fenced, 1 wiped, 1 drained");
         browser.awaitText("#route-tile .warn", "Topics that nobody can send to 1");
+        browser.awaitText("#topic-tile", "Topics 7");
         assertThat(browser.text("#overview")).containsSubsequence("nobody can send to", "Problems", "Members");
         browser.awaitText("#problems", "broker-d wiped", "broker-c drained");
         assertThat(browser.text(".sidebar")).contains("rocketmq-dashboard");
@@ -150,7 +163,7 @@ final class ConsoleE2E {
                 .isNotEqualTo(light);
         checkBothLanguages("overview-dark");
         browser.prefer("light");
-        browser.resize(420, 860);
+        browser.resize(390, 860);
         browser.awaitTrue(NO_SIDEWAYS_SCROLLING);
         checkBothLanguages("overview-narrow");
         browser.resize(1280, 860);
@@ -184,9 +197,11 @@ final class ConsoleE2E {
     private void checkTopicsByKeyboard() throws Exception {
         browser.evaluate("document.getElementById('to-groups').focus()");
         browser.type(Browser.TAB + Browser.ENTER);
-        browser.awaitText("#topic-list", "of-billing-0 1 broker", "3 of 3 topics");
+        browser.awaitText(
+                "#topic-list", "Application 3 All 7 Need attention 1", "of-billing-0 not writable", "3 of 3 topics");
         browser.click("#topic-list .list a");
         browser.awaitText("#explanation .finding .badge.bad", "fenced");
+        browser.awaitText("#explanation table", "no answer The route still says: read, write");
         checkBothLanguages("topic-fenced");
         browser.type("/ordres" + Browser.ENTER);
         browser.awaitText("#explanation", "no route", "never reported", "Did you mean orders");
@@ -221,6 +236,7 @@ final class ConsoleE2E {
         checkBothLanguages("events");
         browser.type("/broker-c");
         browser.awaitText("#event-list", "broker drained broker-c", "The latest 2 events");
+        assertThat(browser.text("#event-list time")).matches("[-\\d]{10} [:\\d]{8} UTC.*");
     }
 
     private void checkLostNodes(RaftnsNode shown, RaftnsNode leader, RaftnsNode other) throws Exception {
@@ -235,11 +251,16 @@ final class ConsoleE2E {
         browser.awaitText("#leader-notice", "No leader answers");
         browser.awaitText("#problems", "billing-0");
         checkBothLanguages("no-quorum");
+        String since = checkEveryViewSaysThatItMayBeOld(
+                "Node " + shown.id() + " has no contact with a leader", "no-leader-narrow");
+        assertThat(browser.text("#node")).contains("no leader").doesNotContain("ready");
 
         shown.process().pause();
         browser.awaitText("#banner", "Node " + shown.id() + " does not answer");
         assertThat(browser.text("#problems")).contains("billing-0");
         checkBothLanguages("no-answer");
+        assertThat(checkEveryViewSaysThatItMayBeOld("does not answer", "no-answer-narrow"))
+                .isEqualTo(since);
 
         shown.process().kill();
         shown.configure(Map.of("raft.dataDir", lab.directory("new-disk").toString()));
@@ -249,6 +270,155 @@ final class ConsoleE2E {
         browser.awaitText("#leader-notice", "is not serving");
         browser.awaitTrue("document.querySelectorAll('#route-tile *, #broker-tile *').length === 0");
         checkBothLanguages("waiting");
+    }
+
+    /** Returns the minute that the banner names. */
+    private String checkEveryViewSaysThatItMayBeOld(String why, String picture) throws Exception {
+        browser.resize(390, 500);
+        for (String view : List.of("groups", "topics", "items", "clients", "events", "overview", "brokers")) {
+            browser.evaluate("location.hash = arguments[0]", view);
+            browser.awaitTrue("!document.getElementById('" + view + "').hidden");
+            browser.evaluate("scrollTo(0, document.body.scrollHeight)");
+            browser.awaitText("#banner", why, "What you see may be out of date since 2");
+            browser.awaitTrue(isOnScreen("#banner"));
+        }
+        browser.awaitText("#broker-list", "master was live");
+        assertThat(browser.text("#broker-list")).doesNotContain("master live");
+        checkBothLanguages(picture);
+        browser.resize(1280, 860);
+        browser.evaluate("location.hash = 'overview'");
+        return browser.text("#banner").replaceAll(".* since (.{16}).*", "$1");
+    }
+
+    /** Returns an expression that is true while the element's upper edge is in sight, and both of its sides. */
+    private static String isOnScreen(String selector) {
+        return "(box => box.top >= 0 && box.top < innerHeight && box.left >= 0 && box.right <= innerWidth)"
+                + "(document.querySelector('" + selector + "').getBoundingClientRect())";
+    }
+
+    @Test
+    void searchesAndListsFollowTheKeyboardTheBackButtonAndANarrowScreen() throws Exception {
+        startCluster(1);
+        register("DefaultCluster", "broker-a", "west", numbered("t-", 1_100).toArray(String[]::new));
+        register("DefaultCluster", "broker-b", "west", "audit");
+        open(cluster.nodes().get(0), "#topics");
+
+        String focused = "document.activeElement.dataset.key";
+        for (int shown : new int[] {50, 200, 800, 1_000}) {
+            browser.awaitText("#topic-list footer", String.format(Locale.ROOT, "%,d of 1,101 topics", shown));
+            browser.evaluate("document.querySelector('#topic-list footer a').focus()");
+            browser.type(Browser.ENTER);
+            browser.awaitTrue(focused + " === 't-" + (shown - 1) + "'"); // audit is the first row
+        }
+        browser.awaitText("#topic-list footer", "101 of 1,101 topics");
+        browser.type(Browser.TAB);
+        assertThat(browser.evaluate(focused)).isEqualTo("t-1000");
+
+        String selectSearch = "(input => [input.focus(), input.select()])(document.querySelector('#topics input'))";
+        browser.type("/audit " + Browser.ENTER);
+        browser.awaitText("#explanation", "Topic audit has a route", "not on every broker");
+        browser.evaluate(selectSearch);
+        browser.type("t-77");
+        browser.awaitText("#topic-list", "11 of 11 topics");
+        browser.click("#topic-list .list a");
+        browser.awaitText("#explanation h2", "t-77");
+        browser.evaluate("history.back()");
+        browser.awaitText("#explanation h2", "audit");
+        assertThat(browser.evaluate("document.querySelector('#topics input').value"))
+                .isEqualTo("audit");
+
+        browser.evaluate(selectSearch);
+        browser.type("  " + Browser.ENTER);
+        browser.awaitText("#topic-list", "50 of 1,101 topics");
+        assertThat(browser.text("#topics")).doesNotContain("blank");
+
+        browser.resize(390, 700);
+        browser.click("#topic-list .list a:last-child");
+        browser.awaitText("#explanation h2", "t-48");
+        browser.awaitTrue(isOnScreen("#explanation h2"));
+        checkBothLanguages("topic-narrow");
+        browser.evaluate("location.hash = 'events'");
+        browser.awaitText("#event-list", "broker registered broker-b");
+        browser.awaitTrue(isOnScreen("#event-list .sentence") + " && " + isOnScreen("#event-list td:last-child"));
+        checkBothLanguages("events-narrow");
+    }
+
+    @Test
+    void anOperatorUnderAPolicySeesEveryTopicThatRealBrokersTookAlong() throws Exception {
+        Path security = lab.directory("security");
+        Path policy = PropertiesFile.write(
+                security.resolve("access.properties"),
+                Map.of(
+                        "mode", "enforce",
+                        "anonymous", "reader",
+                        "key.ops.role", "operator",
+                        "key.ops.secret", OPERATOR.secret(),
+                        "key.brokers.role", "broker",
+                        "key.brokers.secret", BROKER.secret()));
+        Path key = Files.writeString(security.resolve("ops.yml"), "accessKey: ops\nsecretKey: " + OPERATOR.secret());
+        cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), Map.of("raft.accessPolicy", policy.toString()));
+        cluster.awaitReady(WAIT_LIMIT);
+        RaftnsNode node = cluster.nodes().get(0);
+        List<StockBroker> stock =
+                List.of(startSigned("stays", "West"), startSigned("dies", "East"), startSigned("hangs", "East"));
+        for (StockBroker broker : stock) {
+            broker.awaitRegistered(cluster.addresses());
+        }
+        browser.open("http://ops:" + OPERATOR.secret() + "@" + node.addressServer() + "/");
+        browser.awaitText("#broker-tile", "3 of 3");
+        browser.awaitText("#route-tile .plain", "nobody can send to 0");
+
+        stock.get(1).process().kill();
+        stock.get(2).process().pause();
+
+        browser.awaitText("#broker-tile", "1 of 3 2 lost");
+        String[] lost = Stream.concat(numbered("own-dies-", 20), numbered("own-hangs-", 20))
+                .toArray(String[]::new);
+        checkBothLanguages("real-overview");
+        browser.click("#route-tile a");
+        browser.awaitText(
+                "#topic-list", Stream.of(lost).map(topic -> topic + " no route").toArray(String[]::new));
+        assertThat(browser.text("#topic-list")).doesNotContain("Orders", "cannot be listed");
+        browser.click("#topic-list a[data-key=own-hangs-19]");
+        browser.awaitText("#explanation", "expired hangs");
+        checkBothLanguages("real-unrouted");
+        browser.evaluate("location.hash = 'brokers?cluster=West'");
+        browser.awaitText("#broker-list", "All 1", "stays", "1 of 1 broker");
+        browser.evaluate("location.hash = 'brokers?cluster=East'");
+        browser.awaitText("#broker-list", "dies master lost", "hangs master lost", "2 of 2 brokers");
+
+        node.process().kill();
+        node.process().restart();
+        cluster.awaitReady(WAIT_LIMIT);
+        assertThat(Ns.run(lab, cluster, "status").output())
+                .contains("Brokers: 1 live, 2 lost.", "without a route")
+                .contains(lost);
+
+        ChildExit drain = Ns.run(lab, cluster, "drain", "stays", "--credentials", key.toString());
+        assertThat(drain.code()).as(drain.output()).isZero();
+        browser.evaluate("location.hash = 'broker?name=stays'");
+        browser.awaitText("#broker-mask", "Drained", " by ", "ops");
+        browser.awaitText("#broker-topics", "Orders-0 not writable");
+        checkBothLanguages("real-drained");
+    }
+
+    /** Starts a stock broker with 180 shared topics that sort first, 20 of its own, and a lease of 20 s. */
+    private StockBroker startSigned(String name, String clusterName) throws InterruptedException {
+        BrokerSpec spec = BrokerSpec.master(RocketmqVersion.V5_5_0, name, cluster.nameServers())
+                .inCluster(clusterName)
+                .withLocalUsers()
+                .with("innerClientAuthenticationCredentials", StockCredentials.json(BROKER))
+                .with("enableSlaveActingMaster", "true")
+                .with("brokerNotActiveTimeoutMillis", "20000");
+        return StockBroker.startWithTopics(
+                lab,
+                spec,
+                Stream.concat(numbered("Orders-", 180), numbered("own-" + name + "-", 20))
+                        .toList());
+    }
+
+    private static Stream<String> numbered(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(i -> prefix + i);
     }
 
     @Test
@@ -354,7 +524,7 @@ final class ConsoleE2E {
         browser.type("/other");
         browser.awaitTrue("!document.querySelector('#broker-list table')");
         browser.click("#to-overview");
-        browser.awaitText("#route-tile .bad", "Topics without a route 1");
+        browser.awaitText("#route-tile .bad", "Topics that nobody can send to 1 1 without a route");
         browser.awaitText("#broker-tile .bad", "0 of 1 1 lost");
         checkBothLanguages("overview-no-route");
         browser.click("#route-tile a");
@@ -367,7 +537,7 @@ final class ConsoleE2E {
 
         broker.restart();
         browser.click("#to-overview");
-        browser.awaitText("#route-tile .plain", "没有路由的 Topic 0");
+        browser.awaitText("#route-tile .plain", "无法发送消息的 Topic 0");
     }
 
     @Test
@@ -453,8 +623,7 @@ final class ConsoleE2E {
                 .isEqualTo("false");
         assertThat(browser.text("#broker-list")).containsSubsequence("broker-2", "broker-10");
         checkBothLanguages("brokers-narrow");
-        browser.awaitTrue(
-                "document.querySelector('#broker-list .badge').getBoundingClientRect().right < innerWidth - 14");
+        browser.awaitTrue(isOnScreen("#broker-list td:last-child"));
     }
 
     /** Takes a picture in each language, and finds no word of the one in the other. It leaves the focus where it is. */

@@ -47,6 +47,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.inspect.TopicRemovals;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
@@ -174,6 +175,7 @@ public final class NodeCore {
     private final DeletionGrace deletions;
     private final Optional<ProvisionalRoutes> provisional;
     private final LostBrokers lostBrokers;
+    private final TopicRemovals topicRemovals;
     private final ConnectedClients clients = new ConnectedClients();
 
     private volatile boolean portsOpen;
@@ -200,6 +202,7 @@ public final class NodeCore {
         loopLag = new EventLoopLagMonitor(threads.eventLoops(), clock);
         pauses = new PauseDetector(clock);
         lostBrokers = new LostBrokers(this::events, threads.wallClock()::millis);
+        topicRemovals = new TopicRemovals(this::events, threads.wallClock()::millis);
         isolation = new IsolationMonitor(
                 raft.leaderAge(),
                 config.handlers().maxStaleness(),
@@ -413,6 +416,10 @@ public final class NodeCore {
         return lostBrokers;
     }
 
+    TopicRemovals topicRemovals() {
+        return topicRemovals;
+    }
+
     /** Returns empty under {@code keep-routes}. */
     public Optional<ProvisionalRoutes> provisionalRoutes() {
         return provisional;
@@ -446,6 +453,7 @@ public final class NodeCore {
                 proposals::refusedReportsOf,
                 proposals::nameConflicts,
                 lostBrokers,
+                topicRemovals,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(config.bodies()),

@@ -80,6 +80,8 @@ final class NodeRuntime implements RaftRuntime {
         this.console = new Console.Serving(
                 parts.views::view,
                 parts.core.lostBrokers(),
+                parts.core.topicRemovals(),
+                parts.leaderAge,
                 parts.core.clients()::brokerVersions,
                 new MemberRequests(
                         new ConnectionCache(parts.memberClient, parts.time),

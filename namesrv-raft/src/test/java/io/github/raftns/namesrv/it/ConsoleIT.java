@@ -86,8 +86,19 @@ class ConsoleIT {
         awaitPage(
                 3,
                 "/api/topics?search=ORDERS&limit=2",
-                "\"total\":4,\"matches\":3,\"rows\":[{\"name\":\"Orders\",\"brokerNames\":2,\"hasRoute\":true},"
-                        + "{\"name\":\"orders-eu\",\"brokerNames\":1,\"hasRoute\":true}]");
+                "\"total\":4,\"matches\":3,\"rows\":["
+                        + "{\"name\":\"Orders\",\"brokerNames\":2,\"hasRoute\":true,\"writable\":true},"
+                        + "{\"name\":\"orders-eu\",\"brokerNames\":1,\"hasRoute\":true,\"writable\":true}]");
+    }
+
+    @Test
+    void aPageOfTopicsBeginsAfterANameWhetherOrNotThatExists() {
+        String search = "/api/topics?search=orders&limit=1";
+        awaitPage(3, search, "[{\"name\":\"Orders\"", "\"next\":\"Orders\"");
+        awaitPage(3, search + "&after=Orders", "\"matches\":3", "\"next\":\"orders-eu\"");
+        awaitPage(3, search + "&after=orders-deleted", "[{\"name\":\"orders-eu\"");
+        awaitPage(3, search + "&after=orders-eu", "[{\"name\":\"BackOrders\"", "\"next\":null");
+        awaitPage(3, search + "&after=BackOrders", "\"rows\":[]", "\"next\":null");
     }
 
     @Test
@@ -143,6 +154,8 @@ class ConsoleIT {
             other.kill(other.leader());
             awaitPage(other, follower, "/api/brokers", "\"answeredBy\":\"" + follower + "\",\"fromLeader\":false");
             awaitPage(other, follower, "/api/cluster", "\"failuresTolerated\":-1");
+            assertThat(awaitPage(other, follower, "/api/node", "\"leader\":\"\""))
+                    .containsPattern("\"leaderAgeMillis\":[1-9]");
             awaitPage(other, follower, "/api/explain?topic=New", "\"no-leader\"", "cannot know");
         }
     }

@@ -65,8 +65,10 @@ public final class BrokersCommand implements Callable<Integer> {
             others.remove(answer.address());
             RegisteredBrokers brokers =
                     ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
-            Losses losses = LossReport.read(ns, nodes, clusterStatus);
+            Losses losses = LossReport.read(ns, nodes, clusterStatus).orElse(Losses.getDefaultInstance());
             List<LostBroker> lost = losses.getBrokersList().stream()
+                    .filter(broker -> broker.getCluster().isEmpty()
+                            || cluster.name().map(broker.getCluster()::equals).orElse(true))
                     .filter(broker -> needsRow(broker.getName(), answer.value(), brokers))
                     .toList();
             long now = nodes.wallMillis();
@@ -89,7 +91,7 @@ public final class BrokersCommand implements Callable<Integer> {
 
     /**
      * Returns whether a lost broker gets a row. A replica of a failover group has one already. A name without brokers
-     * has no known cluster, so it is listed under any {@code --cluster}.
+     * passes under any {@code --cluster}, because the table does not know its cluster.
      */
     private static boolean needsRow(String lost, RegisteredBrokers all, RegisteredBrokers chosen) {
         return !BrokerFilters.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));

@@ -33,7 +33,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "status",
         description = {
-            "Shows each node's role, term, applied index, state digest and version.",
+            "Shows the health of the nodes, brokers and topics in one line, and then each node's role, term, applied"
+                    + " index, state digest and version.",
             "Exits with 1 when a node cannot be reached or refuses the caller, there is no leader, the nodes belong to"
                     + " different histories, a node reports a problem, an upgrade has left the Raft port open,"
                     + " or a failover group is held or has no master."
@@ -125,7 +126,8 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterStatus clusterStatus = first.hidesWarnings() && ns.signWithTokenIfPossible(nodes)
                 ? ClusterStatus.takeWithGroups(nodes, ns.addresses())
                 : first;
-        Losses losses = LossReport.read(ns, nodes, clusterStatus);
+        Optional<Losses> knownLosses = LossReport.read(ns, nodes, clusterStatus);
+        Losses losses = knownLosses.orElse(Losses.getDefaultInstance());
         ControllerPorts ports = new ControllerPorts(clusterStatus);
         if (ns.json()) {
             Json.print(
@@ -136,6 +138,7 @@ public final class StatusCommand implements Callable<Integer> {
                                     clusterStatus.absent().stream().map(AbsentJson::new))
                             .toList());
         } else {
+            ns.print(HealthLine.of(clusterStatus, knownLosses));
             print(clusterStatus, ports.isOnAnywhere());
         }
         clusterStatus.findings().forEach(ns::note);

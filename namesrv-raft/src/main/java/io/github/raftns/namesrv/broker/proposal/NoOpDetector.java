@@ -31,9 +31,10 @@ final class NoOpDetector {
                 yield group == null || !change.changes(group.row().mask());
             }
             case DeleteTopic delete ->
-                view.brokersOf(delete.topic()).stream()
-                        .map(view::group)
-                        .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
+                delete.lostWith() == null
+                        && view.brokersOf(delete.topic()).stream()
+                                .map(view::group)
+                                .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
             case PutTopic put ->
                 put.queues().keySet().stream()
                         .allMatch(name -> has(view.group(name), put.on(name, view.topic(name, put.topic()))));

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.server.http.Request;
@@ -9,6 +10,7 @@ import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.server.http.Route;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.inspect.TopicRemovals;
 import io.github.raftns.namesrv.state.inspect.UnroutedTopics;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -84,6 +86,8 @@ public final class Console {
     public record Serving(
             Supplier<RouteView> view,
             LostBrokers lostBrokers,
+            TopicRemovals topicRemovals,
+            LeaderAge leaderAge,
             Supplier<Map<BrokerIdentity, String>> brokerVersions,
             MemberRequests members,
             LongSupplier lookups,
@@ -98,7 +102,8 @@ public final class Console {
             boolean serving,
             @JsonUnwrapped Load load) {}
 
-    record Load(int brokers, int topics, List<String> clusters, long lookups, long registrations) {}
+    record Load(
+            int brokers, int topics, List<String> clusters, long leaderAgeMillis, long lookups, long registrations) {}
 
     record UnroutedPage(
             int withoutRoute,
@@ -161,6 +166,7 @@ public final class Console {
                 view.brokerCount(),
                 view.topicCount(),
                 clustersOf(view),
+                runtime.leaderAge().millis(),
                 runtime.lookups().getAsLong(),
                 runtime.registrations().getAsLong());
     }
@@ -188,11 +194,8 @@ public final class Console {
         String only = name(request, "cluster");
         return fromRegisteredBrokers(request, table -> {
             RouteView view = runtime.view().get();
-            // A broker name that has left the view has no known cluster, so the filter keeps its lost brokers.
             List<LostBrokers.Departure> lost = runtime.lostBrokers().of(view).stream()
-                    .filter(left -> only.isBlank()
-                            || view.group(left.name()) == null
-                            || view.group(left.name()).isOf(new ClusterName(only)))
+                    .filter(left -> only.isBlank() || left.mayBeOf(new ClusterName(only), view))
                     .toList();
             return list.page(table, runtime.brokerVersions().get(), lost);
         });
@@ -209,9 +212,24 @@ public final class Console {
                         answer -> {
                             RegisteredBrokers all = answer.parse(RegisteredBrokers.parser());
                             return answer.response(
-                                    page.apply(only.isBlank() ? all : BrokerFilters.ofCluster(all, only::equals)));
+                                    page.apply(only.isBlank() ? all : ofCluster(all, new ClusterName(only))));
                         },
                         request.executor());
+    }
+
+    /** The table has no cluster for the write mask of a name without brokers, but the view has. */
+    private RegisteredBrokers ofCluster(RegisteredBrokers all, ClusterName cluster) {
+        RouteView view = runtime().view().get();
+        RegisteredBrokers chosen = BrokerFilters.ofCluster(all, cluster.value()::equals);
+        return chosen.toBuilder()
+                .clearMasks()
+                .addAllMasks(chosen.getMasksList().stream()
+                        .filter(mask -> {
+                            GroupView group = view.group(new BrokerName(mask.getBrokerName()));
+                            return group == null || group.isOf(cluster);
+                        })
+                        .toList())
+                .build();
     }
 
     private CompletionStage<Answer> registeredBrokers() {
@@ -244,7 +262,7 @@ public final class Console {
         TopicSearch search = topicSearch(request);
         Serving runtime = runtime();
         RouteView view = runtime.view().get();
-        UnroutedTopics unrouted = runtime.lostBrokers().unroutedTopics(view);
+        UnroutedTopics unrouted = runtime.topicRemovals().unroutedTopics(view);
         List<TopicName> closed = unrouted.findClosed();
         return Response.json(new UnroutedPage(
                 unrouted.countWithoutRoute(),
@@ -256,7 +274,8 @@ public final class Console {
     }
 
     private static TopicSearch topicSearch(Request request) {
-        return new TopicSearch(name(request, "search"), request.flag("hideSystem"), limit(request));
+        return new TopicSearch(
+                name(request, "search"), request.flag("hideSystem"), name(request, "after"), limit(request));
     }
 
     private Response items(Request request) {

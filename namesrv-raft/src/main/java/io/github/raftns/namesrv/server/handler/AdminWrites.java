@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * repeat could undo a write that came in between.
  *
  * <p>A write in a native client's session always gets its own log entry, even if it changes nothing, and its retries
- * get none. If this node already knows the result, it replies at once, with or without a leader. Called on event loops.
+ * get none. If this node already knows the result, it replies at once, with or without a leader. Any thread.
  */
 final class AdminWrites {
     private static final Logger LOG = LoggerFactory.getLogger(AdminWrites.class);

@@ -20,6 +20,7 @@ import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
+import io.github.raftns.namesrv.state.inspect.TopicRemovals;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
@@ -55,6 +56,7 @@ public record HandlerDependencies(
         RefusedReports refusedReports,
         Supplier<List<ConflictingBrokers>> nameConflicts,
         LostBrokers lostBrokers,
+        TopicRemovals topicRemovals,
         WatchManager watches,
         DeletionGrace deletions,
         RegistrationBodyDecoder decoder,

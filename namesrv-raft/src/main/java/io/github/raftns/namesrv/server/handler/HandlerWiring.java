@@ -132,7 +132,12 @@ public final class HandlerWiring {
                 nativeHandler(),
                 new KvHandler(adminWrites),
                 new PermissionHandler(adminWrites),
-                new TopicHandler(adminWrites, new SingleTopicReports(brokerQueues)),
+                new TopicHandler(
+                        adminWrites,
+                        new SingleTopicReports(brokerQueues),
+                        node.topicRemovals(),
+                        node.admission(),
+                        workerReplies),
                 new ConfigHandler(node.administration().configuration(), adminWrites),
                 new UnsupportedHandler(node.controllerAddress()));
     }
@@ -187,7 +192,9 @@ public final class HandlerWiring {
                 node.controllerAddress().map(HostPort::port).orElse(0),
                 node.failover()::groups,
                 node.nameConflicts(),
-                node.lostBrokers());
+                view -> node.topicRemovals()
+                        .unroutedTopics(view)
+                        .toLosses(node.lostBrokers().of(view)));
         return new NativeHandler(
                 node.administration().cluster(),
                 node.leadership(),

@@ -17,7 +17,6 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
-import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.GroupRecord;
@@ -36,6 +35,7 @@ import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.KvNamespaces;
+import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
@@ -46,6 +46,7 @@ import io.github.raftns.rpc.wire.WriteMask;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Builds the protobuf bodies of the replies that {@link NativeHandler} sends. Thread-safe. */
@@ -63,7 +64,7 @@ final class NativeReplies {
     private final int controllerPort;
     private final Supplier<List<FailoverStatus>> failoverGroups;
     private final Supplier<List<ConflictingBrokers>> nameConflicts;
-    private final LostBrokers lostBrokers;
+    private final Function<RouteView, Losses> losses;
 
     /** @param controllerPort 0 if failover is off at this node */
     NativeReplies(
@@ -78,7 +79,7 @@ final class NativeReplies {
             int controllerPort,
             Supplier<List<FailoverStatus>> failoverGroups,
             Supplier<List<ConflictingBrokers>> nameConflicts,
-            LostBrokers lostBrokers) {
+            Function<RouteView, Losses> losses) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
@@ -90,7 +91,7 @@ final class NativeReplies {
         this.controllerPort = controllerPort;
         this.failoverGroups = failoverGroups;
         this.nameConflicts = nameConflicts;
-        this.lostBrokers = lostBrokers;
+        this.losses = losses;
     }
 
     NodeStatus status(RouteView view, boolean showsCallers, boolean withGroups) {
@@ -157,7 +158,7 @@ final class NativeReplies {
     }
 
     NodeStatus losses(RouteView view) {
-        return NodeStatus.newBuilder().setLosses(lostBrokers.losses(view)).build();
+        return NodeStatus.newBuilder().setLosses(losses.apply(view)).build();
     }
 
     private static int fencedBrokers(RouteView view) {

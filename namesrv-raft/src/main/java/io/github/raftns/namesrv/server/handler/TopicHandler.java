@@ -1,9 +1,14 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.registration.SingleTopicReports;
+import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.inspect.TopicRemovals;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
 import io.github.raftns.rpc.message.RegisterTopicRequest;
 import io.github.raftns.rpc.message.Response;
@@ -23,14 +28,45 @@ import java.util.TreeMap;
 final class TopicHandler {
     private final AdminWrites writes;
     private final SingleTopicReports reports;
+    private final TopicRemovals removals;
+    private final AdmissionControl admission;
+    private final WorkerReplies workers;
 
-    TopicHandler(AdminWrites writes, SingleTopicReports reports) {
+    TopicHandler(
+            AdminWrites writes,
+            SingleTopicReports reports,
+            TopicRemovals removals,
+            AdmissionControl admission,
+            WorkerReplies workers) {
+        this.removals = removals;
+        this.admission = admission;
+        this.workers = workers;
         this.reports = reports;
         this.writes = writes;
     }
 
+    /** A topic that the view lacks may have lost its route with a broker, which a worker looks up in the history. */
     void delete(RequestContext context, DeleteTopicRequest request) {
-        writes.write(context, new DeleteTopic(request.topic(), request.cluster()), (view, outcome) -> Response.ok());
+        RouteView view = context.view();
+        if (view.hasTopic(request.topic(), any -> true)
+                || view.configuration().membership().featureLevel() < Membership.LOST_TOPICS_FEATURE_LEVEL) {
+            delete(context, request, null);
+            return;
+        }
+        admission
+                .control(context.retainedBytes())
+                .ifPresentOrElse(
+                        permit -> workers.run(
+                                context,
+                                permit,
+                                () -> removals.lostWith(view, request.topic(), request.cluster()),
+                                lostWith -> delete(context, request, lostWith.orElse(null))),
+                        () -> context.reply(OutcomeReply.overloaded()));
+    }
+
+    private void delete(RequestContext context, DeleteTopicRequest request, BrokerName lostWith) {
+        DeleteTopic command = new DeleteTopic(request.topic(), request.cluster(), lostWith);
+        writes.write(context, command, (view, outcome) -> Response.ok());
     }
 
     void put(RequestContext context, RegisterTopicRequest request) {

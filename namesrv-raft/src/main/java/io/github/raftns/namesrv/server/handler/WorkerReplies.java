@@ -9,6 +9,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,13 +33,18 @@ final class WorkerReplies {
 
     /** Like {@link #answer}, for work that also chooses the response code. */
     void respond(RequestContext context, Permit permit, Supplier<Response> work) {
+        run(context, permit, work, context::reply);
+    }
+
+    /** Like {@link #respond}, but leaves the reply after a successful work to the next step. */
+    <T> void run(RequestContext context, Permit permit, Supplier<T> work, Consumer<T> next) {
         try {
             CompletableFuture.supplyAsync(work, workers)
                     .minimalCompletionStage()
-                    .whenComplete((response, fault) -> {
+                    .whenComplete((result, fault) -> {
                         permit.close();
                         if (fault == null) {
-                            context.reply(response);
+                            next.accept(result);
                         } else {
                             LOG.error(
                                     "event=request-failed code={}",

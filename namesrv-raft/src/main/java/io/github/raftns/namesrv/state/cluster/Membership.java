@@ -27,6 +27,9 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** From this feature level on, the row of a failover group may hold a confirmed offset. */
     public static final int CONFIRMED_OFFSET_FEATURE_LEVEL = 6;
 
+    /** From this feature level on, the history keeps a departed broker's cluster and the names of its topics. */
+    public static final int LOST_TOPICS_FEATURE_LEVEL = 6;
+
     /** The newest feature level that this release can run. */
     public static final int NEWEST_FEATURE_LEVEL = 6;
 

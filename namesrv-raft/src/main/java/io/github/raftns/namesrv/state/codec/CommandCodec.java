@@ -213,6 +213,9 @@ public final class CommandCodec {
         if (command.cluster() != null) {
             wire.setCluster(StrictWire.text(command.cluster().value()));
         }
+        if (command.lostWith() != null) {
+            wire.setLostWith(StrictWire.text(command.lostWith().value()));
+        }
         return wire;
     }
 
@@ -370,7 +373,9 @@ public final class CommandCodec {
 
     private static DeleteTopic fromWire(CommandWire.DeleteTopic wire) {
         return new DeleteTopic(
-                new TopicName(wire.getTopic()), wire.hasCluster() ? new ClusterName(wire.getCluster()) : null);
+                new TopicName(wire.getTopic()),
+                wire.hasCluster() ? new ClusterName(wire.getCluster()) : null,
+                wire.hasLostWith() ? new BrokerName(wire.getLostWith()) : null);
     }
 
     private static ChangePermission fromWire(CommandWire.ChangePermission wire) {

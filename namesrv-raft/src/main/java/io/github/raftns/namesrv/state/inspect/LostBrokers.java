@@ -7,25 +7,17 @@ import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.wire.LostBroker;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Finds the brokers that left without unregistering and have not come back. The state forgets such a broker, so this reads
@@ -36,26 +28,36 @@ public final class LostBrokers {
     /** A lost broker is reported for this long, because a node cannot know whether it is meant to return. */
     static final Duration REPORTED_FOR = Duration.ofHours(24);
 
-    private static final int TOPICS_NAMED_MAX = 10;
-
     private final Supplier<EventHistory> events;
     private final LongSupplier wallMillis;
 
     private final Map<BrokerName, List<Departure>> byName = new TreeMap<>();
+    private final UnreadEvents unread = new UnreadEvents();
 
-    // The whole history takes up to 10,000 lookups, which is too much for every scrape, so only new events are read.
-    private LogIndex readAt = LogIndex.NONE;
-    private long lastSequence;
-    private final NavigableSet<Long> aboutUnroutedTopics = new TreeSet<>(); // sequences of events
+    /**
+     * Describes a broker that has left.
+     *
+     * @param cluster empty if it left below feature level 6
+     */
+    public record Departure(
+            BrokerName name,
+            Optional<ClusterName> cluster,
+            Event.Replica replica,
+            long timeMillis,
+            boolean unregistered) {
+        /** Returns whether the broker was of this cluster, or nothing shows that it was of another. */
+        public boolean mayBeOf(ClusterName asked, RouteView view) {
+            GroupView group = view.group(name);
+            return cluster.map(asked::equals).orElse(group == null || group.isOf(asked));
+        }
 
-    /** Describes a broker that has left. */
-    public record Departure(BrokerName name, Event.Replica replica, long timeMillis, boolean unregistered) {
         public LostBroker row() {
             return LostBroker.newBuilder()
                     .setName(name.value())
                     .setId(replica.id().value())
                     .setAddress(replica.address().value())
                     .setSinceMillis(timeMillis)
+                    .setCluster(cluster.map(ClusterName::value).orElse(""))
                     .build();
         }
     }
@@ -76,43 +78,12 @@ public final class LostBrokers {
                 .toList();
     }
 
-    /** Returns the lost brokers and the topics without a route, of which those of applications are named first. */
-    public Losses losses(RouteView view) {
-        UnroutedTopics unrouted = unroutedTopics(view);
-        return Losses.newBuilder()
-                .addAllBrokers(of(view).stream().map(Departure::row).toList())
-                .addAllTopics(unrouted.names()
-                        .filter(topic -> !view.hasRoute(topic))
-                        .sorted(Comparator.comparing(MissingTopics.systemTopicsOf(view)::contains)
-                                .thenComparing(TopicName::value))
-                        .limit(TOPICS_NAMED_MAX)
-                        .map(TopicName::value)
-                        .toList())
-                .setTopicCount(unrouted.countWithoutRoute())
-                .build();
-    }
-
-    public UnroutedTopics unroutedTopics(RouteView view) {
-        List<Long> newestFirst = sequencesAboutUnroutedTopics(view);
-        try (EventHistory history = events.get()) {
-            long oldest = history.oldest();
-            Stream<Event> about = newestFirst.stream()
-                    .takeWhile(sequence -> sequence >= oldest)
-                    .map(history::get)
-                    .dropWhile(event -> event.index().compareTo(view.at().index()) > 0);
-            return new UnroutedTopics(view, about, wallMillis.getAsLong());
-        }
-    }
-
-    private synchronized List<Long> sequencesAboutUnroutedTopics(RouteView view) {
-        catchUp(view);
-        return List.copyOf(aboutUnroutedTopics.descendingSet());
-    }
-
     private void catchUp(RouteView view) {
-        if (view.at().index().compareTo(readAt) > 0) {
-            newEvents(view).forEach(event -> apply(event, view));
-            readAt = view.at().index();
+        try (EventHistory history = events.get()) {
+            if (unread.missesSome(history)) {
+                byName.clear(); // a broker may have returned in an event that was dropped unread
+            }
+            unread.take(history, view).forEach(event -> apply(event, view));
         }
     }
 
@@ -120,34 +91,19 @@ public final class LostBrokers {
         return group != null && group.isMasked() && !group.isWiped();
     }
 
-    private Deque<Event> newEvents(RouteView view) {
-        Deque<Event> oldestFirst = new ArrayDeque<>();
-        try (EventHistory history = events.get()) {
-            aboutUnroutedTopics.headSet(history.oldest()).clear();
-            if (history.oldest() > lastSequence + 1) {
-                byName.clear(); // a broker may have returned in an event that was dropped unread
-            }
-            history.newestFirst(view.at().index())
-                    .takeWhile(event -> event.sequence() > lastSequence)
-                    .forEach(oldestFirst::push);
-        }
-        return oldestFirst;
-    }
-
     private void apply(Event event, RouteView view) {
-        lastSequence = event.sequence();
-        if (UnroutedTopics.dependsOn(event.change())) {
-            aboutUnroutedTopics.add(event.sequence());
-        }
         if (event.change().brokers().size() != 1) {
             return;
         }
         BrokerName name = event.change().brokers().get(0);
         List<Departure> departures = byName.computeIfAbsent(name, none -> new ArrayList<>());
-        boolean unregistered = event.kind() == EventKind.BROKER_UNREGISTERED;
-        if (unregistered || event.kind() == EventKind.BROKER_EXPIRED) {
-            departures.add(
-                    new Departure(name, event.change().replica(), event.origin().timeMillis(), unregistered));
+        if (event.kind().isDeparture()) {
+            departures.add(new Departure(
+                    name,
+                    event.change().cluster(),
+                    event.change().replica(),
+                    event.origin().timeMillis(),
+                    event.kind() == EventKind.BROKER_UNREGISTERED));
         } else if (event.kind() == EventKind.BROKER_REGISTERED) {
             endedBy(event.change(), departures, view).ifPresent(departures::remove);
         } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {

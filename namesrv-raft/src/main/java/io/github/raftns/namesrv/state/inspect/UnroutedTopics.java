@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.namesrv.state.view.Configuration;
@@ -12,9 +13,13 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Losses;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,13 +30,17 @@ import java.util.stream.Stream;
  * Finds the topics that have no route, or a route without a live master, because their brokers have failed or left.
  *
  * <p>The state forgets a topic with its last broker, so such topics come from the history of events, for as long as
- * {@link LostBrokers} would report that broker. An event names a few of them, and the others are counted by their
- * hashes. The two topics that are named after a broker do not count, because they always fail with it.
+ * {@link LostBrokers} would report that broker. The hashes in an event say which topics count, and the names come
+ * from what the history {@linkplain EventHistory#departedTopics keeps}. The two topics that are named after a broker do
+ * not count, because they always fail with it.
  *
  * <p>It reads the events of that time once. While every broker name has a live master, the constructor decodes no
  * topic of the view.
  */
 public final class UnroutedTopics {
+    /** Bounds the reply to {@code ns}. The console's list has pages instead. */
+    private static final int LOSSES_NAMED_MAX = 10_000;
+
     private final RouteView view;
     private final List<TopicName> withoutRoute = new ArrayList<>();
     private final List<TopicName> withoutMaster = new ArrayList<>();
@@ -39,23 +48,37 @@ public final class UnroutedTopics {
     /** The hashes of the topics that were removed with a broker name. After construction, only unnamed ones remain. */
     private final Set<Integer> departed = new HashSet<>();
 
-    // Events are read newest first, so these sets hold what the newer events have shown.
-    private final Set<TopicName> departedNames = new HashSet<>();
+    // Events are read newest first, so these hold what the newer events have shown.
+    private final Map<Long, List<TopicName>> namedByDeparture = new LinkedHashMap<>();
     private final Set<Integer> ignoredTopics = new HashSet<>();
     private final Set<BrokerName> decidedBrokers = new HashSet<>();
 
-    /** @param events at least those that it {@linkplain #dependsOn depends on}, up to the view, the newest first */
-    UnroutedTopics(RouteView view, Stream<Event> events, long nowMillis) {
+    /** @param events the recent ones that it {@linkplain #dependsOn depends on}, up to the view, the newest first */
+    UnroutedTopics(RouteView view, Stream<Event> events, EventHistory history) {
         this.view = view;
         findRegistered();
-        findDeparted(events, nowMillis - LostBrokers.REPORTED_FOR.toMillis());
+        findDeparted(events, history);
     }
 
     static boolean dependsOn(Event.Change change) {
         return change.kind() == EventKind.WRITE_RESTORED
-                || change.kind() == EventKind.TOPIC_DELETED
-                || change.kind() == EventKind.TOPICS_DROPPED
-                || change.kind().removesTopics();
+                || (change.kind().removesTopics() && change.topics().count() > 0);
+    }
+
+    /** Reports these topics and the lost brokers to {@code ns}. The topics of applications are named first. */
+    public Losses toLosses(List<LostBrokers.Departure> brokers) {
+        SystemTopics system = MissingTopics.systemTopicsOf(view);
+        return Losses.newBuilder()
+                .addAllBrokers(brokers.stream().map(LostBrokers.Departure::row).toList())
+                .addAllTopics(withoutRoute.stream()
+                        .sorted(Comparator.comparing(system::contains).thenComparing(TopicName::value))
+                        .limit(LOSSES_NAMED_MAX)
+                        .map(TopicName::value)
+                        .toList())
+                .setTopicCount(countWithoutRoute())
+                .setUnnamedTopicCount(countUnnamed())
+                .setUnwritableTopicCount(countWithoutMaster() + findClosed().size())
+                .build();
     }
 
     public int countWithoutRoute() {
@@ -93,17 +116,21 @@ public final class UnroutedTopics {
                         view.topicsOnlyOf(group -> group.routedMaster() == null || group.isMasked()))
                 .flatMap(candidates -> candidates)
                 .distinct()
-                .filter(topic -> hasLiveMaster(topic, any -> true)
-                        && !hasLiveMaster(topic, group -> getsSends(group, topic))
-                        && !system.contains(topic))
+                .filter(topic ->
+                        hasLiveMaster(view, topic, any -> true) && !isWritable(view, topic) && !system.contains(topic))
                 .toList();
     }
 
-    private boolean hasLiveMaster(TopicName topic, Predicate<GroupView> selected) {
+    /** Returns whether the topic has a live master that producers send to. */
+    public static boolean isWritable(RouteView view, TopicName topic) {
+        return hasLiveMaster(view, topic, group -> getsSends(view, group, topic));
+    }
+
+    private static boolean hasLiveMaster(RouteView view, TopicName topic, Predicate<GroupView> selected) {
         return view.hasTopic(topic, name -> view.group(name).routedMaster() != null && selected.test(view.group(name)));
     }
 
-    private boolean getsSends(GroupView group, TopicName topic) {
+    private static boolean getsSends(RouteView view, GroupView group, TopicName topic) {
         ReportedTopic stored = group.topics().get(topic);
         if (stored.mapping() != null) {
             return true; // the producers of a static topic ignore permissions
@@ -125,27 +152,39 @@ public final class UnroutedTopics {
                 .forEach(topic -> (view.hasRoute(topic) ? withoutMaster : withoutRoute).add(topic));
     }
 
-    private void findDeparted(Stream<Event> events, long sinceMillis) {
-        events.takeWhile(event -> event.origin().timeMillis() >= sinceMillis).forEach(event -> note(event.change()));
+    private void findDeparted(Stream<Event> events, EventHistory history) {
+        events.forEach(this::note);
         if (departed.isEmpty()) {
             return;
         }
         view.allTopics().forEach(topic -> departed.remove(TopicHashes.hash(topic.value())));
-        for (TopicName topic : departedNames) {
+        // A shared topic is named by the last of its brokers to leave, even if that departure does not count itself.
+        namedByDeparture.forEach((sequence, named) -> {
+            name(named);
+            if (!departed.isEmpty()) {
+                name(history.departedTopics(sequence));
+            }
+        });
+    }
+
+    private void name(List<TopicName> candidates) {
+        for (TopicName topic : candidates) {
             if (departed.remove(TopicHashes.hash(topic.value()))) {
                 withoutRoute.add(topic);
             }
         }
     }
 
-    private void note(Event.Change change) {
+    private void note(Event event) {
+        Event.Change change = event.change();
         if (change.kind() == EventKind.WRITE_RESTORED) {
             // The operator has removed the write mask of a name that is gone for good.
             change.brokers().stream().filter(name -> view.group(name) == null).forEach(decidedBrokers::add);
-        } else if (change.kind() == EventKind.TOPIC_DELETED || change.kind() == EventKind.TOPICS_DROPPED) {
-            hashes(change.topics()).forEach(ignoredTopics::add);
-        } else if (change.kind().removesTopics() && change.topics().count() > 0) {
+        } else if (change.kind().isDeparture()) {
+            namedByDeparture.put(event.sequence(), change.topics().named());
             noteDeparture(change.brokers().get(0), change.topics());
+        } else {
+            hashes(change.topics()).forEach(ignoredTopics::add);
         }
     }
 
@@ -154,7 +193,6 @@ public final class UnroutedTopics {
         if (decidedBrokers.add(name) && view.topicsOf(name).isEmpty() && !LostBrokers.isDrained(view.group(name))) {
             ownTopics(name).map(TopicHashes::hash).forEach(ignoredTopics::add);
             hashes(topics).filter(hash -> !ignoredTopics.contains(hash)).forEach(departed::add);
-            departedNames.addAll(topics.named());
         }
     }
 

@@ -3,11 +3,11 @@
  *
  * <p>{@code EventSearch} selects from the replicated history of events, and {@code EventText} puts an event into words.
  * {@code TopicExplainer} compares a topic's route with the {@code TopicFacts} that the view and the history hold, and
- * {@code Findings} words each cause with its advice. Only {@code LostBrokers} keeps state between calls. Workers call
- * the package, and the apply thread calls it for the log line of an event.
+ * {@code Findings} words each cause with its advice. Only {@code LostBrokers} and {@code TopicRemovals} keep state
+ * between calls. Workers call the package, and the apply thread calls it for the log line of an event.
  *
  * <p>{@code GroupReport} compares the failover groups with the routes, on any thread. {@code UnroutedTopics} finds the
- * topics that failed brokers have left without a route.
+ * topics that failed brokers have left without a route, from the events that {@code TopicRemovals} indexes.
  *
  * <p>Event loops derive a {@code ClientProfile} from the requests of a connection, and {@code ClientSearch} groups the
  * profiles.

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -8,6 +9,7 @@ import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.row.StateDigest;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import java.util.ArrayList;
@@ -68,12 +70,24 @@ public final class Batch {
         }
         if (!content.origin().equals(Origin.NONE)) {
             EventRules.of(content.command(), entry.groups(), own)
-                    .forEach(change -> events.add(EventRows.append(entry, content.origin(), change)));
+                    .forEach(change -> events.add(record(entry, content.origin(), change)));
         }
         applied = new AppliedPoint(index, term, rows.digest());
         digests.put(index, rows.digest());
         phase = Phase.OPEN;
         return outcome;
+    }
+
+    private static Event record(Entry entry, Origin origin, Event.Change change) {
+        if (!change.kind().isDeparture()
+                || MembershipRows.read(entry.rows()).featureLevel() < Membership.LOST_TOPICS_FEATURE_LEVEL) {
+            return EventRows.append(entry, origin, change);
+        }
+        GroupChange group = entry.groups().getFirst();
+        ClusterName cluster = group.replicasBefore().get(change.replica().id()).cluster();
+        Event departure = EventRows.append(entry, origin, change.departedFrom(cluster));
+        DepartedTopicRows.add(entry.rows(), departure, group);
+        return departure;
     }
 
     /**

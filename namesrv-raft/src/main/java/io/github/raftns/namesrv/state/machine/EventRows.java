@@ -41,6 +41,7 @@ final class EventRows {
         while (oldest < event.sequence() && (event.sequence() - oldest >= EVENTS_MAX || bytes > BYTES_MAX)) {
             bytes -= stored(rows, oldest).length;
             rows.remove(RowKeys.event(oldest));
+            rows.remove(RowKeys.departedTopics(oldest));
             oldest++;
         }
         rows.put(RowKeys.eventRange(), EventValues.of(new Range(oldest, event.sequence(), bytes)));

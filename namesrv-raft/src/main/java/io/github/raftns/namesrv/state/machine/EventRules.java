@@ -19,12 +19,10 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -47,10 +45,13 @@ final class EventRules {
             return rows.isEmpty() ? List.of() : List.of(FailoverRows.event(change));
         }
         if (command instanceof DeleteTopic deletion) {
-            return ofTopic(EventKind.TOPIC_DELETED, deletion.topic(), groups, GroupChange::topicsRemoved);
+            return ofTopic(EventKind.TOPIC_DELETED, deletion.topic(), groups.stream());
         }
         if (command instanceof PutTopic put) {
-            return ofTopic(EventKind.TOPICS_CHANGED, put.topic(), groups, GroupChange::topicsPut);
+            return ofTopic(
+                    EventKind.TOPICS_CHANGED,
+                    put.topic(),
+                    groups.stream().filter(group -> !group.topicsPut().isEmpty()));
         }
         if (command instanceof ReplaceKv) {
             return rows.stream()
@@ -74,13 +75,8 @@ final class EventRules {
     }
 
     /** One event names all broker names, so that a topic on hundreds of them does not displace other stored events. */
-    private static List<Event.Change> ofTopic(
-            EventKind kind, TopicName topic, List<GroupChange> groups, Function<GroupChange, TopicSet> changed) {
-        List<BrokerName> names = groups.stream()
-                .filter(group -> !changed.apply(group).isEmpty())
-                .map(GroupChange::name)
-                .sorted()
-                .toList();
+    private static List<Event.Change> ofTopic(EventKind kind, TopicName topic, Stream<GroupChange> groups) {
+        List<BrokerName> names = groups.map(GroupChange::name).sorted().toList();
         return names.isEmpty()
                 ? List.of()
                 : List.of(new Event.Change(kind, names, null, null, Event.Topics.of(topic), List.of()));

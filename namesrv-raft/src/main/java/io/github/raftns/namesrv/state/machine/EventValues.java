@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
+import com.google.protobuf.ByteString;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventKind;
@@ -9,7 +10,10 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.PackedBucket;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import java.util.List;
 
 /** Encodes and decodes the rows of the history of events, by the same rules as {@link RowValues}. Stateless. */
 final class EventValues {
@@ -66,6 +70,23 @@ final class EventValues {
                     wire.getNamesList());
             return new Event(sequence, new LogIndex(wire.getIndex()), OriginCodec.fromWire(wire.getOrigin()), change);
         });
+    }
+
+    static byte[] ofDepartedTopics(List<PackedBucket> topics) {
+        RowWire.DepartedTopicsRow.Builder wire = RowWire.DepartedTopicsRow.newBuilder();
+        topics.forEach(packed -> wire.addPackedBuckets(ByteString.copyFrom(packed.toByteArray())));
+        return wire.build().toByteArray();
+    }
+
+    static List<TopicName> departedTopics(byte[] key, byte[] value) {
+        return RowValues.read(
+                key,
+                value,
+                RowWire.DepartedTopicsRow.parser(),
+                wire -> wire.getPackedBucketsList().stream()
+                        .flatMap(bytes -> PackedBucket.parse(bytes.toByteArray()).stream())
+                        .map(ReportedTopic::name)
+                        .toList());
     }
 
     private static RowWire.EventMember toWire(Event.Replica replica) {

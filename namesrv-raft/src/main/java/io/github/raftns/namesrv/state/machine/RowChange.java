@@ -65,7 +65,8 @@ final class RowChange {
             case SETTING -> RowValues.setting(key, value);
             case UNREGISTER -> new RouteChange.UnregisterPut(UnregisterRows.record(key, value));
             case SESSION -> new RouteChange.SessionPut(SessionValues.session(key, value));
-            case APPLIED, EVENT, EVENT_RANGE -> throw new IllegalArgumentException("no view holds " + kind.title());
+            case APPLIED, EVENT, EVENT_RANGE, DEPARTED_TOPICS ->
+                throw new IllegalArgumentException("no view holds " + kind.title());
         };
     }
 }

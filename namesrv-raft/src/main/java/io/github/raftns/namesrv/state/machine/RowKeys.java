@@ -20,6 +20,7 @@ import java.util.function.Function;
  * c                              the cluster's membership
  * e number                       event
  * r                              the range of the stored events
+ * d number                       names of the topics that left with the broker of that event
  * f broker-name                  failover group
  * g broker-name                  group
  * m broker-name. id              replica
@@ -56,6 +57,10 @@ final class RowKeys {
 
     static byte[] eventRange() {
         return table(RowKind.EVENT_RANGE);
+    }
+
+    static byte[] departedTopics(long sequence) {
+        return KeyBytes.of(RowKind.DEPARTED_TOPICS).number(sequence).toByteArray();
     }
 
     static byte[] group(BrokerName name) {
@@ -197,7 +202,7 @@ final class RowKeys {
         RowKind kind = kindOf(key);
         return switch (kind) {
             case APPLIED, MEMBERSHIP, EVENT_RANGE -> kind.title();
-            case EVENT -> kind.title() + "/" + read(key, KeyBytes.Reader::number);
+            case EVENT, DEPARTED_TOPICS -> kind.title() + "/" + read(key, KeyBytes.Reader::number);
             case GROUP, FAILOVER_GROUP -> kind.title() + "/" + groupName(key);
             case REPLICA -> kind.title() + "/" + replicaKey(key);
             case TOPICS -> kind.title() + "/" + brokerBucket(key);

@@ -6,6 +6,7 @@ enum RowKind {
     MEMBERSHIP('c', "membership"),
     EVENT('e', "event"),
     EVENT_RANGE('r', "event-range"),
+    DEPARTED_TOPICS('d', "departed-topics"),
     FAILOVER_GROUP('f', "failover-group"),
     GROUP('g', "group"),
     REPLICA('m', "member"),
@@ -33,7 +34,7 @@ enum RowKind {
 
     /** Returns whether it belongs to the history of events, which the digest covers but no view holds. */
     boolean isHistory() {
-        return this == EVENT || this == EVENT_RANGE;
+        return this == EVENT || this == EVENT_RANGE || this == DEPARTED_TOPICS;
     }
 
     /** Returns the kind's name in the readable form of a key. */

@@ -66,6 +66,7 @@ import java.util.Objects;
  *                    not fenced                                   no change
  * DeleteTopic        name (of the cluster, if given) has topic    it is removed; tombstone = replicas' data versions
  *                    name lacks the topic                         no change
+ *                    no name has it, and lostWith is given        only an event is recorded
  * ChangePermission   wipe; name has no mask                       mask = (index, leader time)
  *                    drain; name has no mask, or a wipe           mask = (index, leader time, drained)
  *                    restore; name has a mask                     mask is removed; so is a group without other rows

@@ -3,7 +3,9 @@ package io.github.raftns.namesrv.state.machine;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.StoreSnapshot;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -33,6 +35,13 @@ public final class StoredEvents implements EventHistory {
     @Override
     public Event get(long sequence) {
         return EventValues.event(sequence, EventRows.stored(state, sequence));
+    }
+
+    @Override
+    public List<TopicName> departedTopics(long sequence) {
+        byte[] key = RowKeys.departedTopics(sequence);
+        byte[] value = state.get(key);
+        return value == null ? List.of() : EventValues.departedTopics(key, value);
     }
 
     @Override

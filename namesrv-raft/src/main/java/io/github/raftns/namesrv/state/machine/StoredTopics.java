@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.Reads;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +38,18 @@ final class StoredTopics {
 
     static boolean has(Reads rows, BrokerName name, TopicName topic) {
         return find(rows, name, topic) != null;
+    }
+
+    /** Returns those of the topics that the broker name lacks. A bucket with equal bytes is not parsed. */
+    static PackedBucket missingFrom(Reads rows, BrokerName name, PackedBucket topics) {
+        byte[] key = RowKeys.topics(name, topics.bucket());
+        byte[] value = rows.get(key);
+        if (value == null) {
+            return topics;
+        }
+        return Arrays.equals(value, RowValues.of(topics))
+                ? PackedBucket.EMPTY
+                : topics.missingFrom(RowValues.topics(key, value));
     }
 
     /** Returns null if there is no such topic. */

@@ -32,6 +32,9 @@ final class TopicDeletion {
             entry.close(group);
             touched++;
         }
+        if (touched == 0 && command.lostWith() != null) {
+            entry.close(entry.edit(command.lostWith())); // changes no row, and gives the event its broker name
+        }
         return entry.applied(touched);
     }
 

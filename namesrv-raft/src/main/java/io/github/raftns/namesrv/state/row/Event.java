@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.state.row;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.PackedBucket;
 import io.github.raftns.rpc.model.ReportedTopic;
@@ -11,6 +12,7 @@ import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -41,8 +43,8 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * @param replica the broker that registered, left or changed; null if the event is about no single broker
      * @param former the registration that {@code replica} replaced; null if there was none
      * @param topics those that were added, changed or removed
-     * @param names the namespace and the key of a key-value item, {@code key=value} for each setting, or the
-     *     {@link Replicas} of a failover group
+     * @param names the namespace and the key of a key-value item, {@code key=value} for each setting, the
+     *     {@link Replicas} of a failover group, or the {@link #cluster} of a broker that left
      */
     public record Change(
             EventKind kind,
@@ -56,6 +58,16 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             Objects.requireNonNull(topics, "topics");
             brokers = brokers.stream().toList();
             names = names.stream().toList();
+        }
+
+        /** Returns this departure with the cluster of its broker. */
+        public Change departedFrom(ClusterName cluster) {
+            return new Change(kind, brokers, replica, former, topics, List.of(cluster.value()));
+        }
+
+        /** Returns the cluster of the broker that left. Departures below feature level 6 have none. */
+        public Optional<ClusterName> cluster() {
+            return kind.isDeparture() ? names.stream().findFirst().map(ClusterName::new) : Optional.empty();
         }
     }
 

@@ -48,9 +48,14 @@ public enum EventKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Returns whether a broker left in such an event, by its own request or not. */
+    public boolean isDeparture() {
+        return this == BROKER_UNREGISTERED || this == BROKER_EXPIRED;
+    }
+
     /** Returns whether the topics of such an event are ones that its broker names lost. */
     public boolean removesTopics() {
-        return this == BROKER_UNREGISTERED || this == BROKER_EXPIRED || this == TOPICS_DROPPED || this == TOPIC_DELETED;
+        return isDeparture() || this == TOPICS_DROPPED || this == TOPIC_DELETED;
     }
 
     /** Returns whether such an event leaves the other topics of its broker names as they were. */

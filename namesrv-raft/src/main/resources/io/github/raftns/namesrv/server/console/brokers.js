@@ -3,6 +3,7 @@
 
 import { codeBadge, label, toneOf } from "./codes.js";
 import { html, verbatim } from "./dom.js";
+import { isStale } from "./freshness.js";
 import { isChinese, listed, number, phrase, t } from "./language.js";
 import { current, linkWith } from "./location.js";
 import {
@@ -15,6 +16,7 @@ import {
   inEnglish,
   listFooter,
   name,
+  tab,
   table,
   tile,
   unlessFromLeader,
@@ -65,7 +67,7 @@ export function brokerTile(reply) {
   const all = total - counts.absent + lost.total;
   const others = byStates(reply).filter(({ key }) => key !== "live");
   return tile(
-    t("Running brokers"),
+    isStale() ? t("Brokers that ran") : t("Running brokers"),
     t("{0} of {1}", running, all),
     others.length > 0 ? toneOf(others[0].worst) : "plain",
     listed(others.map(({ text, count }) => t("{0} {1}", count, text))) ||
@@ -127,7 +129,15 @@ function lostRow(lost) {
   const since = detail(phrase("Removed {0}", ago(lost.sinceMillis)));
   return {
     key: JSON.stringify(lost),
-    cells: [who, [codeBadge("lost"), since], name(lost.address), "–", "–", "–", "–"],
+    cells: [
+      who,
+      [codeBadge("lost"), since],
+      name(lost.address),
+      lost.cluster ? name(lost.cluster) : "–",
+      "–",
+      "–",
+      "–",
+    ],
   };
 }
 
@@ -147,14 +157,7 @@ function noBrokers(reply, otherwise) {
 function stateFilters(reply) {
   const chosen = current().choices.state ?? "";
   /** @type {(state: string, count: number, text: Localized) => Element} */
-  const filter = (state, count, text) =>
-    html(
-      "a",
-      { href: linkWith({ state, limit: "" }), "aria-current": state === chosen && "true" },
-      text,
-      " ",
-      html("span.count", {}, number(count)),
-    );
+  const filter = (state, count, text) => tab(linkWith({ state, limit: "" }), state === chosen, text, count);
   return html(
     "nav.tabs",
     { "aria-label": t("States") },

@@ -44,11 +44,12 @@ export const TEXTS = {
   "{0} ago": "{0}前",
   "No leader answers. This is from node {0}, {1}.": "没有 Leader 响应。以下内容来自节点 {0}，{1}。",
   "Show more": "显示更多",
+  "Next page": "下一页",
   "Narrow the search to see the rest.": "请缩小搜索范围以查看其余内容。",
 
   // feed.js
   "no answer": "无响应",
-  "Not up to date: ": "数据不是最新的：",
+  "Not updated since {0}: ": "自 {0} 起未能更新：",
   "Not available: ": "无法获取：",
 
   // main.js
@@ -58,13 +59,19 @@ export const TEXTS = {
   "Node {0} does not answer. ": "节点 {0} 无响应。",
   "The node does not answer. ": "节点无响应。",
   "The request failed: {0}. ": "请求失败：{0}。",
-  "What you see is from {0}. ": "当前显示的是 {0} 的数据。",
+  "Node {0} has no contact with a leader. ": "节点 {0} 联系不上 Leader。",
+  "What you see may be out of date since {0}. ": "自 {0} 起，页面上的数据可能已过时。",
+  "What you see may be out of date. ": "页面上的数据可能已过时。",
+  "no leader": "无 Leader",
   "Version {0}": "版本 {0}",
   ready: "就绪",
   "not ready": "未就绪",
   "Every other node has this console too.": "其他节点也都提供此控制台。",
   "Choose a topic, or type any name and press Enter, to see its route and why.":
     "选择一个 Topic，或输入任意名称后按回车，查看它的路由及原因。",
+
+  // codes.js
+  "was live": "此前正常",
 
   // brokers.js
   "In the routes, and not suspected": "在路由中，且没有故障迹象",
@@ -80,6 +87,7 @@ export const TEXTS = {
     "主从切换组中既未注册也没有心跳的副本",
   "A replica of a failover group that runs, but is not registered": "主从切换组中正在运行但尚未注册的副本",
   "Running brokers": "运行中的 Broker",
+  "Brokers that ran": "此前运行中的 Broker",
   "{0} of {1}": "{0} / {1}",
   "{0} {1}": "{1} {0}",
   "All are in the routes": "全部都在路由中",
@@ -200,6 +208,7 @@ export const TEXTS = {
   "Applied index": "已应用的日志索引",
 
   // problems.js
+  "No problem is known, but a new one may not show.": "没有已知的问题，但新出现的问题可能不会显示。",
   "No broker has a problem.": "所有 Broker 均无问题。",
   "{0} left {1} without unregistering, and has not come back.": "{0} 在 {1}未经注销即下线，至今没有恢复。",
   'It gets no new master until it is adopted. "ns failover status" says why.':
@@ -218,16 +227,17 @@ export const TEXTS = {
 
   // topics.js
   "Topics that nobody can send to": "无法发送消息的 Topic",
-  "Topics without a route": "没有路由的 Topic",
-  "No topic is closed to producers": "没有无法发送消息的 Topic",
-  "{0} {0:has|have} a route that nobody can send to": "{0} 个有路由但无法发送消息",
-  "See which, and why": "查看列表及原因",
+  "With system topics": "含系统 Topic",
+  "No topic has lost its route or is closed": "没有 Topic 失去路由或不可写",
+  "{0} without a route": "{0} 个没有路由",
+  "{0} without a writable broker": "{0} 个没有可写的 Broker",
+  "The route still says: {0}": "路由中仍为：{0}",
   "Kinds of topic": "Topic 类别",
   Application: "业务",
   "Need attention": "需要关注",
   "Show {0} system {0:topic|topics}": "显示 {0} 个系统 Topic",
-  "{0} {0:topic|topics} without a route cannot be listed, because an event keeps only 16 names. Type a name and press Enter to check it.":
-    "有 {0} 个没有路由的 Topic 无法列出，因为每条事件只保留 16 个名称。可输入名称后按回车查询。",
+  "{0} {0:topic|topics} without a route cannot be listed, because a broker left before the upgrade was finalized or the room for such names ran out. Type a name and press Enter to check it.":
+    "有 {0} 个没有路由的 Topic 无法列出，因为有 Broker 在升级最终确认之前下线，或保存这些名称的空间已用完。可输入名称后按回车查询。",
   "Only system topics match.": "只有系统 Topic 匹配。",
   "{0} {0:broker|brokers}": "{0} 个 Broker 组",
   "{0} of {1} {1:topic|topics}": "共 {1} 个 Topic，显示 {0} 个",
@@ -288,7 +298,7 @@ export const LABELS = {
   lost: "已失联",
   "old-wipe": "写权限长期未恢复",
   "no-topics": "没有业务 Topic",
-  missing: "缺少 Topic",
+  missing: "仅在部分 Broker 上",
   "no-outer-address": "缺少外部地址",
   "bad-outer-address": "外部地址无效",
   fenced: "已隔离",
@@ -350,7 +360,7 @@ export const MEANINGS = {
   wiped: "该 Broker 组的写权限已被清除，重启 Master 或执行“ns undrain”即可恢复。按顺序消息配置发送的生产者不受此限制。",
   held: "该组的选举已暂停，接管之前不会选出新的 Master。接管时若选错副本，会丢失消息。",
   "no-topics": "它没有业务 Topic，因此收不到消息。",
-  missing: "集群中有 Master 缺少该 Topic。",
+  missing: "该 Topic 只在集群的部分 Master 上。如果本意如此，则无需处理。",
   "no-successor": "SyncStateSet 中没有存活的 Slave，Master 故障时将无法切换。",
   avoided: "有应用正在避开该 Broker，路由不受影响。请检查它的磁盘、负载和网络。",
   // findings about a topic

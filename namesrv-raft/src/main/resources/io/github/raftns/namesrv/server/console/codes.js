@@ -3,7 +3,8 @@
 
 import { LABELS, MEANINGS } from "./chinese.js";
 import { html, verbatim } from "./dom.js";
-import { isChinese } from "./language.js";
+import { isStale } from "./freshness.js";
+import { isChinese, t } from "./language.js";
 import { badge, detail, inEnglish } from "./widgets.js";
 
 /** @import { Tone } from "./widgets.js" */
@@ -21,7 +22,7 @@ const TONES = [
   ["bad", ["fenced", "no-master", "down", "lost", "held", "expired", "name-conflict"]],
   // topics
   ["warn", ["never-reported", "deleted", "dropped", "read-only", "not-readable", "zone-filtered", "skipped"]],
-  ["warn", ["no-leader", "provisional", "order-omits-broker", "missing"]],
+  ["warn", ["no-leader", "provisional", "order-omits-broker"]],
   ["bad", ["table-full", "order-missing-broker", "order-unusable"]],
   // events
   ["warn", ["broker-unregistered", "broker-drained", "write-wiped", "topic-deleted", "topics-dropped"]],
@@ -33,6 +34,7 @@ const ENGLISH_LABELS = {
   "in-sync-changed": "SyncStateSet changed",
   "kv-put": "item set",
   "kv-deleted": "item deleted",
+  missing: "not on every broker",
   "zone-filtered": "in another zone",
 };
 
@@ -46,6 +48,9 @@ export function toneOf(code) {
 
 /** @param {string} code a code from a later release has no translation, and is shown in English */
 export function label(code) {
+  if (code === "live" && isStale()) {
+    return t("was live");
+  }
   return verbatim((isChinese() ? LABELS : ENGLISH_LABELS)[code] ?? code.replaceAll("-", " "));
 }
 

@@ -3,7 +3,7 @@
 
 import { codeBadge, explained } from "./codes.js";
 import { html } from "./dom.js";
-import { t } from "./language.js";
+import { phrase, t } from "./language.js";
 import { current, withQuery } from "./location.js";
 import {
   ago,
@@ -14,10 +14,12 @@ import {
   empty,
   listFooter,
   name,
+  notice,
   table,
   unlessFromLeader,
 } from "./widgets.js";
 
+/** @import { Content } from "./dom.js" */
 /** @import { ClusterEvent, EventsReply } from "./replies.js" */
 /** @import { Row } from "./widgets.js" */
 
@@ -34,7 +36,7 @@ export function eventList(reply) {
       codeBadge(event.kind),
       event.broker ? brokerLink(event.broker) : "–",
       [html("div.sentence", {}, explained(event.kind, withoutTopicList(event))), topics(event)],
-      event.requester ? caller(event.requester) : "–",
+      requester(event),
     ],
   }));
   return [
@@ -68,9 +70,30 @@ export function eventSentences({ page }) {
     cells: [
       [codeBadge(event.kind), detail(ago(event.timeMillis))],
       html("div.sentence", {}, explained(event.kind, event.detail)),
+      requester(event),
     ],
   }));
-  return rows.length > 0 ? table([t("Event"), t("What happened")], rows) : empty(t("No event names this broker."));
+  return rows.length > 0
+    ? table([t("Event"), t("What happened"), t("Requested by")], rows)
+    : empty(t("No event names this broker."));
+}
+
+/** @param {EventsReply} reply with the events of a broker name that is drained or wiped */
+export function maskNotice({ page }) {
+  const event = page.events.findLast(({ kind }) => kind === "broker-drained" || kind === "write-wiped");
+  if (!event) {
+    return undefined;
+  }
+  const what = event.kind === "write-wiped" ? "Write permission wiped {0}" : "Drained {0}";
+  return notice("warn", phrase(what, ago(event.timeMillis)), phrase(" by {0}", caller(event.requester)));
+}
+
+/**
+ * @param {ClusterEvent} event
+ * @returns {Content}
+ */
+function requester(event) {
+  return event.requester ? caller(event.requester) : "–";
 }
 
 /**

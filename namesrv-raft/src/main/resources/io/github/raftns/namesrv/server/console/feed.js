@@ -3,7 +3,7 @@
 
 import { byId, update } from "./dom.js";
 import { t } from "./language.js";
-import { inEnglish, notice } from "./widgets.js";
+import { dateTime, inEnglish, notice } from "./widgets.js";
 
 /** @import { Content } from "./dom.js" */
 
@@ -19,7 +19,8 @@ const TIMEOUT_MILLIS = 10_000;
  * @returns {Promise<unknown>}
  */
 export async function getJson(url, signal) {
-  const response = await fetch(url, { signal });
+  // The page's own URL may have a user and a password, which fetch refuses. The browser sends them nevertheless.
+  const response = await fetch(new URL(url, location.origin + location.pathname), { signal });
   if (!response.ok) {
     throw new Refusal((await response.text()).trim() || `status ${response.status}`);
   }
@@ -50,6 +51,11 @@ export class Feed {
   constructor(id, render) {
     this.#element = byId(id);
     this.#render = render;
+  }
+
+  /** Returns the last reply to the present URL, if there is one. */
+  get reply() {
+    return this.#reply;
   }
 
   /**
@@ -103,8 +109,12 @@ export class Feed {
 
   /** Shows the last reply, without asking again. */
   show() {
+    if (this.#reply === undefined && this.#failure === undefined) {
+      return; // the former content stays until the pending request ends
+    }
     const why = this.#failure instanceof Refusal ? inEnglish(this.#failure.message) : t("no answer");
-    const what = this.#reply ? t("Not up to date: ") : t("Not available: ");
+    const repliedAt = dateTime(Date.now() - (performance.now() - this.#repliedMillis));
+    const what = this.#reply ? t("Not updated since {0}: ", repliedAt) : t("Not available: ");
     update(
       this.#element,
       this.#failure !== undefined && notice("warn", what, why),

@@ -4,15 +4,17 @@
 import { brokerList, brokerMembers, brokerTile } from "./brokers.js";
 import { clientList, clientTiles } from "./clients.js";
 import { byId, html, printable, update } from "./dom.js";
-import { eventList, eventSentences, latestEvents } from "./events.js";
+import { eventList, eventSentences, latestEvents, maskNotice } from "./events.js";
 import { Feed, getJson, Refusal } from "./feed.js";
+import { isStale, lastCurrentMillis, noteFreshness } from "./freshness.js";
 import { failoverNotice, groupList } from "./groups.js";
 import { itemList } from "./items.js";
 import { phrase, switchLanguage, t, translatePage } from "./language.js";
 import { current, linkWith, withQuery } from "./location.js";
 import { clusterTiles, downBanner, memberTable } from "./members.js";
+import { chooseTopic, followLink, recordTyping } from "./navigation.js";
 import { problemList } from "./problems.js";
-import { explanation, routeTile, topicList } from "./topics.js";
+import { explanation, routeTile, topicList, topicTile } from "./topics.js";
 import { recordTraffic, trafficCharts } from "./traffic.js";
 import {
   badge,
@@ -23,12 +25,14 @@ import {
   name,
   notice,
   ROWS_AT_FIRST,
+  ROWS_MAX,
   setNodeTime,
   unlessFromLeader,
 } from "./widgets.js";
 
+/** @import { Content } from "./dom.js" */
 /** @import { Choices } from "./location.js" */
-/** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply, ProblemsReply } from "./replies.js" */
+/** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply, ProblemsReply, TopicsReply } from "./replies.js" */
 
 const REFRESH_MILLIS = 2000;
 const HISTORY_REFRESH_MILLIS = 15_000;
@@ -38,7 +42,6 @@ const TYPING_PAUSE_MILLIS = 150;
 
 /** @type {NodeReply | undefined} */
 let node;
-let answeredMillis = 0;
 /** @type {unknown} The error of the last request for the node's state, or undefined if it succeeded. */
 let silence;
 
@@ -59,11 +62,19 @@ const feeds = {
   brokers: new Feed("broker-list", brokerList),
   groups: new Feed("group-list", groupList),
   problems: new Feed("problems", (/** @type {ProblemsReply} */ reply) => problemList(reply, node?.brokers === 0)),
-  brokerMembers: new Feed("broker-members", brokerMembers),
+  brokerMembers: new Feed("broker-members", (/** @type {BrokersReply} */ reply) => {
+    loadBrokerMask(reply.rows.find((row) => row.mask)?.name);
+    return brokerMembers(reply);
+  }),
+  brokerMask: new Feed("broker-mask", maskNotice),
   brokerTopics: new Feed("broker-topics", topicList),
   brokerEvents: new Feed("broker-events", eventSentences),
   items: new Feed("item-list", itemList),
-  topics: new Feed("topic-list", topicList),
+  topics: new Feed("topic-list", topicsWithCounts),
+  topicCounts: new Feed("topic-counts", () => {
+    feeds.topics.show();
+    return undefined;
+  }),
   explanation: new Feed("explanation", explanation),
   clients: new Feed("client-list", (/** @type {ClientsReply} */ reply) => {
     update(byId("client-tiles"), clientTiles(reply));
@@ -93,11 +104,11 @@ const VIEWS = {
     const states = state && state !== "lost" ? { state, exactly: "true" } : {};
     feeds.brokers.load(withQuery("api/brokers", { search, cluster, limit, ...states }));
   },
-  broker({ name: broker = "", hideSystem = "true", limit }) {
+  broker({ name: broker = "", hideSystem = "true", limit, after }) {
     update(byId("broker-name"), name(broker));
     byId("all-broker-events").setAttribute("href", withQuery("#events", { broker }));
     feeds.brokerMembers.load(withQuery("api/brokers", { name: broker }));
-    feeds.brokerTopics.load(withQuery("api/topics", { broker, hideSystem, limit }), isOfPresentState);
+    feeds.brokerTopics.load(withQuery("api/topics", { broker, hideSystem, limit, after }), isOfPresentState);
     feeds.brokerEvents.load(withQuery("api/events", { broker, limit: "10" }));
   },
   groups({ search, cluster, limit }) {
@@ -106,14 +117,16 @@ const VIEWS = {
   items({ search, limit }) {
     feeds.items.load(withQuery("api/kv", { search, limit }), isOfPresentState);
   },
-  topics({ search, cluster, hideSystem = "true", unrouted, limit, topic, zone }) {
+  topics({ search, cluster, hideSystem = "true", unrouted, limit, after, topic, zone }) {
+    // A search walks over all topics, so it is repeated only after a change.
     if (unrouted) {
-      feeds.topics.load(withQuery("api/unrouted", { search, limit }), isRecent);
+      feeds.topics.load(withQuery("api/unrouted", { search, limit, after }), isRecent);
+      feeds.topicCounts.load(withQuery("api/topics", { search, cluster, limit: "1" }), isOfPresentState);
     } else {
-      // A search walks over all topics, so it is repeated only after a change.
-      feeds.topics.load(withQuery("api/topics", { search, cluster, hideSystem, limit }), isOfPresentState);
+      feeds.topics.load(withQuery("api/topics", { search, cluster, hideSystem, limit, after }), isOfPresentState);
+      feeds.topicCounts.load(withQuery("api/unrouted", { search, limit: "1" }), isRecent);
     }
-    if (topic) {
+    if (topic?.trim()) {
       feeds.explanation.load(withQuery("api/explain", { topic, zone }), (reply, ageMillis) =>
         isRecent(reply.explanation, ageMillis),
       );
@@ -134,6 +147,28 @@ const VIEWS = {
     feeds.events.load(withQuery("api/events", { broker, topic, limit }));
   },
 };
+
+/**
+ * @param {TopicsReply} reply
+ * @returns {Content}
+ */
+function topicsWithCounts(reply) {
+  return topicList(reply, feeds.topicCounts.reply);
+}
+
+/**
+ * Finds who drained or wiped a broker name, which may be further back than its latest events.
+ *
+ * @param {string | undefined} broker undefined if it is neither
+ */
+function loadBrokerMask(broker) {
+  if (broker) {
+    const url = withQuery("api/events", { broker, limit: String(ROWS_MAX) });
+    feeds.brokerMask.load(url, (_, ageMillis) => ageMillis < HISTORY_REFRESH_MILLIS);
+  } else {
+    feeds.brokerMask.replace(undefined);
+  }
+}
 
 /** @param {{index: number}} reply */
 function isOfPresentState(reply) {
@@ -207,11 +242,29 @@ function navigate() {
 function showNode(reply) {
   document.title = `${t("Node {0}", reply.nodeId)} – raftns`;
   update(byId("traffic"), trafficCharts());
-  showState(reply.ready ? badge("good", t("ready")) : badge("warn", t("not ready")));
+  update(byId("topic-tile"), reply.topics !== undefined && topicTile(reply.topics));
+  const leaderless = reply.serving && isStale();
+  if (leaderless) {
+    showState(badge("bad", t("no leader")));
+  } else {
+    showState(reply.ready ? badge("good", t("ready")) : badge("warn", t("not ready")));
+  }
+  const since = lastCurrentMillis() === undefined ? t("What you see may be out of date. ") : staleSince();
   update(
     byId("banner"),
-    !reply.ready && notice("warn", html("b", {}, t("Node {0} is not ready: ", reply.nodeId)), inEnglish(reply.why)),
+    (leaderless || !reply.ready) &&
+      notice(
+        leaderless ? "bad" : "warn",
+        leaderless && [html("b", {}, t("Node {0} has no contact with a leader. ", reply.nodeId)), since],
+        !reply.serving && staleSince(),
+        !reply.ready && [html("b", {}, t("Node {0} is not ready: ", reply.nodeId)), inEnglish(reply.why)],
+      ),
   );
+}
+
+function staleSince() {
+  const millis = lastCurrentMillis();
+  return millis !== undefined && t("What you see may be out of date since {0}. ", dateTime(millis));
 }
 
 /** @param {unknown} error */
@@ -219,8 +272,8 @@ function showSilence(error) {
   showState(badge("bad", t("no answer")));
   const what = node ? t("Node {0} does not answer. ", node.nodeId) : t("The node does not answer. ");
   const why = error instanceof Refusal && phrase("The request failed: {0}. ", inEnglish(error.message));
-  const age = node && t("What you see is from {0}. ", dateTime(answeredMillis));
-  update(byId("banner"), notice("bad", html("b", {}, what), why, age, t("Every other node has this console too.")));
+  const advice = t("Every other node has this console too.");
+  update(byId("banner"), notice("bad", html("b", {}, what), why, staleSince(), advice));
 }
 
 /** @param {Element} state */
@@ -232,18 +285,32 @@ function showState(state) {
   );
 }
 
+/** @param {NodeReply | undefined} reply undefined if the node does not answer */
+function showFreshness(reply) {
+  const wasStale = isStale();
+  noteFreshness(reply);
+  if (isStale() !== wasStale) {
+    showFeedsAgain();
+  }
+}
+
+function showFeedsAgain() {
+  for (const feed of Object.values(feeds)) {
+    feed.show();
+  }
+}
+
 async function refresh() {
   try {
     node = /** @type {NodeReply} */ (await getJson("api/node", AbortSignal.timeout(NODE_TIMEOUT_MILLIS)));
   } catch (error) {
-    document.body.classList.add("stale");
+    showFreshness(undefined);
     silence = error;
     showSilence(error);
     return;
   }
   silence = undefined;
-  answeredMillis = Date.now();
-  document.body.classList.remove("stale");
+  showFreshness(node);
   setNodeTime(node.timeMillis);
   recordTraffic(node);
   showNode(node);
@@ -267,14 +334,14 @@ function followForm(form) {
     input.spellcheck = false;
     input.autocomplete = "off";
     input.addEventListener("input", () => {
-      history.replaceState(null, "", linkWith({ [input.name]: input.value, limit: "" }));
+      recordTyping(input);
       clearTimeout(pause);
       pause = setTimeout(showView, TYPING_PAUSE_MILLIS);
     });
   }
   for (const select of form.querySelectorAll("select")) {
     select.addEventListener("change", () => {
-      location.hash = linkWith({ [select.name]: select.value, limit: "" });
+      location.hash = linkWith({ [select.name]: select.value, limit: "", after: "" });
     });
   }
   form.addEventListener("submit", (event) => {
@@ -282,7 +349,7 @@ function followForm(form) {
     const { search, topic } = current().choices;
     const inZoneField = document.activeElement?.getAttribute("name") === "zone";
     if (currentView() === "topics" && search && !(inZoneField && topic)) {
-      location.hash = linkWith({ topic: search });
+      chooseTopic(linkWith({ topic: search }));
     }
   });
 }
@@ -299,9 +366,7 @@ function focusSearchOnSlash(event) {
 
 function showOtherLanguage() {
   switchLanguage();
-  for (const feed of Object.values(feeds)) {
-    feed.show();
-  }
+  showFeedsAgain();
   loadView();
   if (node) {
     showNode(node);
@@ -317,6 +382,11 @@ for (const form of document.forms) {
   followForm(form);
 }
 addEventListener("hashchange", navigate);
+addEventListener("click", followLink);
 addEventListener("keydown", focusSearchOnSlash);
+// The style keeps what scrolls into view, or sticks to the top, clear of the banner.
+new ResizeObserver(() => {
+  document.documentElement.style.setProperty("--banner-height", `${byId("banner").offsetHeight}px`);
+}).observe(byId("banner"));
 navigate();
 keepRefreshing();

@@ -4,6 +4,7 @@
 import { STATES } from "./brokers.js";
 import { codeBadge, explained } from "./codes.js";
 import { html, verbatim } from "./dom.js";
+import { isStale } from "./freshness.js";
 import { phrase, t } from "./language.js";
 import { ago, brokerLink, detail, empty, inEnglish, listFooter, name, table } from "./widgets.js";
 
@@ -15,11 +16,8 @@ import { ago, brokerLink, detail, empty, inEnglish, listFooter, name, table } fr
  */
 export function problemList({ total, rows }, noBrokers) {
   if (total === 0) {
-    return empty(
-      noBrokers
-        ? t("No broker is registered. Set a broker's namesrvAddr to all members.")
-        : t("No broker has a problem."),
-    );
+    const none = isStale() ? t("No problem is known, but a new one may not show.") : t("No broker has a problem.");
+    return empty(noBrokers ? t("No broker is registered. Set a broker's namesrvAddr to all members.") : none);
   }
   const problems = rows.map((problem) => ({
     key: JSON.stringify(problem),

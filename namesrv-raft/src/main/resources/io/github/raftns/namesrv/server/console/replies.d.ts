@@ -13,6 +13,7 @@ export interface NodeReply {
   brokers?: number;
   clusters?: string[];
   topics?: number;
+  leaderAgeMillis?: number;
   lookups?: number;
   registrations?: number;
 }
@@ -88,6 +89,7 @@ export interface LostBroker {
   id: number;
   address: string;
   sinceMillis: number;
+  cluster: string;
 }
 
 export interface BrokersReply extends Source {
@@ -132,8 +134,10 @@ export interface TopicsReply {
   index: number;
   total: number;
   matches: number;
-  rows: { name: string; brokerNames: number; hasRoute: boolean }[];
+  rows: { name: string; brokerNames: number; hasRoute: boolean; writable: boolean }[];
   hidden: number;
+  system: number;
+  next: string | null;
   unnamed?: number;
 }
 

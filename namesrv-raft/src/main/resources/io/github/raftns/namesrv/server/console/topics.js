@@ -1,7 +1,7 @@
 // @ts-check
 // Shows the topics that match a search, and the route and explanation of one of them.
 
-import { codeBadge, explained } from "./codes.js";
+import { codeBadge, explained, label } from "./codes.js";
 import { html } from "./dom.js";
 import { listed, number, phrase, t } from "./language.js";
 import { current, linkWith, withQuery } from "./location.js";
@@ -16,6 +16,8 @@ import {
   listFooter,
   name,
   notice,
+  rowsLink,
+  tab,
   table,
   tile,
   unlessFromLeader,
@@ -29,56 +31,74 @@ const PERMISSION_READ = 4;
 const PERMISSION_WRITE = 2;
 
 const TABS = {
-  applications: { hideSystem: "", unrouted: "" },
-  all: { hideSystem: "false", unrouted: "" },
-  unrouted: { hideSystem: "", unrouted: "true" },
+  applications: { hideSystem: "", unrouted: "", after: "" },
+  all: { hideSystem: "false", unrouted: "", after: "" },
+  unrouted: { hideSystem: "", unrouted: "true", after: "" },
 };
+
+/** @param {number} count */
+export function topicTile(count) {
+  return tile(
+    t("Topics"),
+    number(count),
+    "plain",
+    html("a", { href: withQuery("#topics", TABS.all) }, t("With system topics")),
+  );
+}
 
 /** @param {UnroutedReply} reply */
 export function routeTile({ withoutRoute, withoutMaster, closed }) {
   const unwritable = withoutMaster + closed;
-  const title = t("Topics without a route");
+  const title = t("Topics that nobody can send to");
   if (withoutRoute + unwritable === 0) {
-    return tile(title, number(0), "plain", t("No topic is closed to producers"));
+    return tile(title, number(0), "plain", t("No topic has lost its route or is closed"));
   }
-  /** @type {(text: Localized) => Element} */
-  const link = (text) => html("a", { href: withQuery("#topics", TABS.unrouted) }, text);
-  if (withoutRoute === 0) {
-    return tile(t("Topics that nobody can send to"), number(unwritable), "warn", link(t("See which, and why")));
-  }
-  const others = t("{0} {0:has|have} a route that nobody can send to", unwritable);
-  return tile(title, number(withoutRoute), "bad", link(unwritable > 0 ? others : t("See which, and why")));
+  const kinds = listed([
+    withoutRoute > 0 && t("{0} without a route", withoutRoute),
+    unwritable > 0 && t("{0} without a writable broker", unwritable),
+  ]);
+  const link = html("a", { href: withQuery("#topics", TABS.unrouted) }, kinds);
+  return tile(title, number(withoutRoute + unwritable), withoutRoute > 0 ? "bad" : "warn", link);
 }
 
-/** @param {TopicsReply} reply */
-export function topicList(reply) {
-  const { view, choices } = current();
-  const ofTable = choices.hideSystem === "false" ? TABS.all : TABS.applications;
-  const chosen = choices.unrouted ? TABS.unrouted : ofTable;
-  /** @type {(changes: typeof chosen, text: Localized) => Element} */
-  const tab = (changes, text) =>
-    html("a", { href: linkWith(changes), "aria-current": changes === chosen && "true" }, text);
+/**
+ * @param {TopicsReply} reply
+ * @param {TopicsReply} [other] the reply for the other tabs, which gives their counts
+ */
+export function topicList(reply, other) {
   const { hidden, unnamed = 0 } = reply;
   return [
-    html(
-      "nav.tabs",
-      { "data-key": "tabs", "aria-label": t("Kinds of topic") },
-      tab(TABS.applications, t("Application")),
-      tab(TABS.all, t("All")),
-      view === "topics" && tab(TABS.unrouted, t("Need attention")),
-    ),
-    reply.rows.length > 0 ? topicLinks(reply) : unnamed === 0 && noTopics(reply),
-    hidden > 0 &&
-      html("footer", {}, html("a", { href: linkWith(TABS.all) }, t("Show {0} system {0:topic|topics}", hidden))),
+    topicTabs(other ? [reply, other] : [reply]),
     unnamed > 0 &&
       notice(
         "warn",
         t(
-          "{0} {0:topic|topics} without a route cannot be listed, because an event keeps only 16 names. Type a name and press Enter to check it.",
+          "{0} {0:topic|topics} without a route cannot be listed, because a broker left before the upgrade was finalized or the room for such names ran out. Type a name and press Enter to check it.",
           unnamed,
         ),
       ),
+    reply.rows.length > 0 ? topicLinks(reply) : unnamed === 0 && noTopics(reply),
+    hidden > 0 && html("footer", {}, rowsLink(TABS.all, 0, t("Show {0} system {0:topic|topics}", hidden))),
   ];
+}
+
+/** @param {TopicsReply[]} replies of which only that of api/unrouted has the field unnamed */
+function topicTabs(replies) {
+  const { view, choices } = current();
+  const ofTable = choices.hideSystem === "false" ? TABS.all : TABS.applications;
+  const chosen = choices.unrouted ? TABS.unrouted : ofTable;
+  const known = replies.find(({ unnamed }) => unnamed === undefined);
+  const troubled = replies.find(({ unnamed }) => unnamed !== undefined);
+  const unnamed = choices.search ? 0 : (troubled?.unnamed ?? 0);
+  /** @type {(changes: typeof chosen, text: Localized, count: number | undefined) => Element} */
+  const kind = (changes, text, count) => tab(linkWith(changes), changes === chosen, text, count);
+  return html(
+    "nav.tabs",
+    { "data-key": "tabs", "aria-label": t("Kinds of topic") },
+    kind(TABS.applications, t("Application"), known && known.matches + known.hidden - known.system),
+    kind(TABS.all, t("All"), known && known.matches + known.hidden),
+    view === "topics" && kind(TABS.unrouted, t("Need attention"), troubled && troubled.matches + unnamed),
+  );
 }
 
 /** @param {TopicsReply} reply */
@@ -99,21 +119,21 @@ function topicLink(topic) {
 }
 
 /** @param {TopicsReply} reply */
-function topicLinks({ matches, rows }) {
-  const { topic, unrouted } = current().choices;
-  const routed = (/** @type {number} */ brokerNames) =>
-    unrouted ? badge("warn", t("not writable")) : html("span.detail", {}, t("{0} {0:broker|brokers}", brokerNames));
+function topicLinks({ matches, rows, next }) {
+  const { topic } = current().choices;
+  const routed = (/** @type {TopicsReply["rows"][number]} */ { writable, brokerNames }) =>
+    writable ? html("span.detail", {}, t("{0} {0:broker|brokers}", brokerNames)) : badge("warn", t("not writable"));
   const links = rows.map((row) =>
     html(
       "a",
       { "data-key": row.name, href: topicLink(row.name), "aria-current": row.name === topic && "true" },
       name(row.name),
-      row.hasRoute ? routed(row.brokerNames) : badge("bad", t("no route")),
+      row.hasRoute ? routed(row) : badge("bad", t("no route")),
     ),
   );
   return [
     html("nav.list", { "aria-label": t("Topics") }, links),
-    listFooter(t("{0} of {1} {1:topic|topics}", rows.length, matches), rows.length, matches > rows.length),
+    listFooter(t("{0} of {1} {1:topic|topics}", rows.length, matches), rows.length, next !== null, next),
   ];
 }
 
@@ -197,10 +217,6 @@ function finding(found) {
  * @returns {Row}
  */
 function routeRow(entry) {
-  const rights = [
-    (entry.permission & PERMISSION_READ) > 0 && t("read"),
-    (entry.permission & PERMISSION_WRITE) > 0 && t("write"),
-  ];
   return {
     key: entry.broker,
     cells: [
@@ -212,7 +228,22 @@ function routeRow(entry) {
       ],
       number(entry.readQueues),
       number(entry.writeQueues),
-      listed(rights) || t("none"),
+      permission(entry),
     ],
   };
+}
+
+/**
+ * A route may give a permission that is of no use, because the master is silent or gone.
+ *
+ * @param {RouteEntry} entry
+ */
+function permission({ permission: bits, masterAddress, masterFenced }) {
+  const writes = (bits & PERMISSION_WRITE) > 0;
+  const rights = listed([(bits & PERMISSION_READ) > 0 && t("read"), writes && t("write")]) || t("none");
+  if (masterFenced || (writes && !masterAddress)) {
+    const why = masterFenced ? t("no answer") : label("no-master");
+    return [badge("bad", why), detail(t("The route still says: {0}", rights))];
+  }
+  return rights;
 }

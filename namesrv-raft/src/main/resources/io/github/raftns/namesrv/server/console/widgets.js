@@ -2,16 +2,17 @@
 // Formats values and builds the small parts that several views share.
 
 import { html, printable, verbatim } from "./dom.js";
-import { t } from "./language.js";
+import { number, t } from "./language.js";
 import { linkWith, withQuery } from "./location.js";
 
 /** @import { Content, Localized } from "./dom.js" */
+/** @import { Choices } from "./location.js" */
 /** @import { Source } from "./replies.js" */
 /** @typedef {"good" | "warn" | "bad" | "info" | "plain"} Tone */
 /** @typedef {{key: string, cells: Content[]}} Row */
 
 export const ROWS_AT_FIRST = 50;
-const ROWS_MAX = 1000;
+export const ROWS_MAX = 1000;
 
 /** A longer name may be cut off in a table, so it also gets a tooltip. */
 const SHORT_NAME_LENGTH = 24;
@@ -40,12 +41,12 @@ export function duration(millis) {
 }
 
 /**
- * Returns the local date and time in the order of ISO 8601, which is how Swedish writes them.
+ * Returns the local date and time in the order of ISO 8601, which is how Swedish writes them, with the zone.
  *
  * @param {number} millis
  */
 export function dateTime(millis) {
-  return verbatim(new Date(millis).toLocaleString("sv-SE"));
+  return verbatim(new Date(millis).toLocaleString("sv-SE", { timeZoneName: "shortOffset" }).replace("GMT", "UTC"));
 }
 
 /** @param {number} millis by the cluster's clock */
@@ -138,8 +139,8 @@ export function table(headings, rows) {
   const body = rows.map(({ key, cells }) =>
     html(
       "tr",
-      { "data-key": key },
-      cells.map((cell) => html("td", {}, cell)),
+      { "data-key": key, tabindex: -1 },
+      cells.map((cell, at) => html("td", { "data-heading": headings[at] }, cell)),
     ),
   );
   return html(
@@ -155,13 +156,35 @@ export function table(headings, rows) {
  * @param {Localized} summary
  * @param {number} shown
  * @param {boolean} hasMore
+ * @param {string | null} [next] the name after which the next page begins, if the list has pages
  */
-export function listFooter(summary, shown, hasMore) {
-  const more =
-    shown < ROWS_MAX
-      ? html("a", { href: linkWith({ limit: String(Math.min(ROWS_MAX, 4 * shown)) }) }, t("Show more"))
-      : t("Narrow the search to see the rest.");
+export function listFooter(summary, shown, hasMore, next) {
+  const beyond = next ? rowsLink({ after: next }, 0, t("Next page")) : t("Narrow the search to see the rest.");
+  const limit = String(Math.min(ROWS_MAX, 4 * shown));
+  const more = shown < ROWS_MAX ? rowsLink({ limit }, shown, t("Show more")) : beyond;
   return html("footer", {}, html("span", {}, summary), hasMore && more);
+}
+
+/**
+ * Returns a link that brings other rows into its list.
+ *
+ * @param {Choices} changes
+ * @param {number} firstNewRow the position of the row that then gets the focus
+ * @param {Localized} text
+ */
+export function rowsLink(changes, firstNewRow, text) {
+  return html("a", { href: linkWith(changes), "data-first-new-row": firstNewRow }, text);
+}
+
+/**
+ * @param {string} href
+ * @param {boolean} isChosen
+ * @param {Localized} text
+ * @param {number | undefined} count
+ */
+export function tab(href, isChosen, text, count) {
+  const shownCount = count !== undefined && html("span.count", {}, number(count));
+  return html("a", { href, "aria-current": isChosen && "true" }, text, " ", shownCount);
 }
 
 /** What a node sends in place of a caller's address until the reader has logged in. */

@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.inspect.TopicRemovals;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
@@ -159,6 +160,8 @@ class ConsoleJsonIT {
         serving = Optional.of(new Console.Serving(
                 node.log.views()::view,
                 new LostBrokers(node.log::events, node.time::millis),
+                new TopicRemovals(node.log::events, node.time::millis),
+                () -> 13,
                 () -> Map.of(FIRST.identity(), "5.3.3"),
                 new MemberRequests(new ConnectionCache(rpc, time), self, () -> Optional.of(self), () -> List.of(self)),
                 () -> 11,

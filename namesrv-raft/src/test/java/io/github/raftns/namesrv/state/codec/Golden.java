@@ -185,6 +185,9 @@ final class Golden {
                 "command-1-delete-topic",
                 new DeleteTopic(new TopicName("TopicTest"), new ClusterName("DefaultCluster")));
         commands.put(
+                "command-6-delete-lost-topic",
+                new DeleteTopic(new TopicName("audit"), null, new BrokerName("broker-a")));
+        commands.put(
                 "command-1-change-permission",
                 new ChangePermission(new BrokerName("broker-a"), false, 1_700_000_000_123L));
         commands.put("command-2-change-membership", new ChangeMembership(Memberships.VARIED));

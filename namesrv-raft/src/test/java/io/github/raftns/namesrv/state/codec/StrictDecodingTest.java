@@ -389,6 +389,7 @@ class StrictDecodingTest {
             "expire_broker.expected_version",
             "fence_broker.expected_version",
             "delete_topic.cluster",
+            "delete_topic.lost_with",
             // a list without members is the list of none
             "put_topic.queues",
             "drop_topics.topics",

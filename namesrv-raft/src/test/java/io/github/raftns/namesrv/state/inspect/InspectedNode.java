@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -51,6 +52,11 @@ final class InspectedNode {
 
     static String[] topics(int count) {
         return IntStream.range(0, count).mapToObj(i -> "Orders" + (1000 + i)).toArray(String[]::new);
+    }
+
+    void useFeatureLevel(int level) {
+        node.log.append(new ChangeMembership(
+                node.log.views().view().configuration().membership().withFeatureLevel(level)));
     }
 
     void register(Brokers broker) {

@@ -2,8 +2,10 @@ package io.github.raftns.namesrv.state.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.rpc.model.ClusterName;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +23,7 @@ class LostBrokersTest {
 
     @BeforeEach
     void loseTheMaster() {
+        cluster.useFeatureLevel(Membership.LOST_TOPICS_FEATURE_LEVEL);
         cluster.register(MASTER);
         cluster.register(SLAVE);
         cluster.expire(MASTER);
@@ -33,6 +36,16 @@ class LostBrokersTest {
 
         nowMillis += LostBrokers.REPORTED_FOR.toMillis() + 1;
         assertThat(addresses()).isEmpty();
+    }
+
+    @Test
+    void aLostBrokerKeepsItsClusterAfterItsNameHasLeft() {
+        cluster.expire(SLAVE);
+
+        assertThat(lost.of(view()))
+                .hasSize(2)
+                .allMatch(left -> left.mayBeOf(MASTER.identity().cluster(), view()))
+                .noneMatch(left -> left.mayBeOf(new ClusterName("another"), view()));
     }
 
     @Test

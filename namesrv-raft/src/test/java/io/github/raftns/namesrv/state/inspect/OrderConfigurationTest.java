@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,7 +65,9 @@ class OrderConfigurationTest {
         configure(true, text);
         cluster.drain("a", drained);
 
-        assertThat(new UnroutedTopics(cluster.node.log.views().view(), Stream.empty(), 0).findClosed())
+        assertThat(new TopicRemovals(cluster.node.log::events, () -> 0)
+                        .unroutedTopics(cluster.node.log.views().view())
+                        .findClosed())
                 .containsExactly(new TopicName(closed));
     }
 

@@ -1,14 +1,22 @@
 package io.github.raftns.namesrv.state.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.DeleteTopicRequest;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +25,13 @@ class UnroutedTopicsTest {
     private static final Brokers SLAVE_OF_A = Brokers.broker("a", 1).at("127.255.255.255:2");
     private static final Brokers B = Brokers.broker("b").with("orders", "b");
 
-    private final InspectedNode cluster = new InspectedNode(500_000);
+    private final InspectedNode cluster = new InspectedNode(5_000_000);
     private long nowMillis = InspectedNode.LEADER.timeMillis();
-    private final LostBrokers lostBrokers = new LostBrokers(() -> cluster.node.log.events(), () -> nowMillis);
+    private final TopicRemovals removals = new TopicRemovals(() -> cluster.node.log.events(), () -> nowMillis);
 
     @BeforeEach
     void registerTwoMasters() {
+        cluster.useFeatureLevel(Membership.LOST_TOPICS_FEATURE_LEVEL);
         cluster.register(A);
         cluster.register(B);
     }
@@ -74,15 +83,84 @@ class UnroutedTopicsTest {
     }
 
     @Test
-    void topicsThatNoEventNamesAreCountedByTheirHashes() {
+    void everyTopicOfADeadBrokerIsNamedAndExplainedAlthoughSharedOnesComeFirst() {
+        List<Brokers> six = IntStream.range(0, 6)
+                .mapToObj(i -> Brokers.broker("broker-" + i)
+                        .with(Stream.concat(numbered("orders-", 180), numbered("own-" + i + "-", 20))
+                                .toArray(String[]::new)))
+                .toList();
+        six.forEach(cluster::register);
+        String[] ofSecond = numbered("own-1-", 20).toArray(String[]::new);
+        String[] ofBoth =
+                Stream.concat(Stream.of(ofSecond), numbered("own-4-", 20)).toArray(String[]::new);
+
+        cluster.expire(six.get(1));
+        cluster.fence(six.get(4));
+        assertThat(losses().getTopicsList()).containsExactlyInAnyOrder(ofSecond);
+        assertThat(losses().getUnwritableTopicCount()).isEqualTo(20);
+        cluster.expire(six.get(4));
+
+        assertWithoutRoute(ofBoth);
+        assertThat(losses().getTopicsList()).containsExactlyInAnyOrder(ofBoth);
+        assertThat(losses().getBrokersList()).map(LostBroker::getCluster).containsExactly("c1", "c1");
+        assertThat(cluster.explain("own-4-19").getFindingsList())
+                .extracting(Finding::getCause, Finding::getBroker)
+                .containsExactly(tuple("expired", "broker-4"));
+
+        cluster.register(six.get(4));
+        assertWithoutRoute(ofSecond);
+    }
+
+    @Test
+    void aSharedTopicIsNamedByItsLastBrokerEvenIfThatWasDrainedOrHasReturnedWithoutIt() {
+        Brokers first = Brokers.broker("c").with(InspectedNode.topics(40));
+        Brokers last = Brokers.broker("d").with(InspectedNode.topics(40));
+        cluster.register(first);
+        cluster.register(last);
+        cluster.expire(first);
+        assertWithoutRoute();
+
+        cluster.drain("d", true);
+        cluster.unregister(last);
+        assertWithoutRoute(InspectedNode.topics(40));
+        cluster.register(last.with("other"));
+        assertWithoutRoute(InspectedNode.topics(40));
+    }
+
+    @Test
+    void deletingATopicWithoutARouteEndsItsReportWithOneEntry() {
+        cluster.unregister(A);
+        int entries = cluster.node.log.entries().size();
+        cluster.send(new DeleteTopicRequest(new TopicName("audit"), new ClusterName("another")));
+        cluster.delete("never-known");
+        assertWithoutRoute("audit");
+
+        cluster.delete("audit");
+        cluster.delete("audit"); // mqadmin asks every node
+
+        assertWithoutRoute();
+        assertThat(cluster.node.log.entries()).hasSize(entries + 1);
+        assertThat(cluster.explain("audit").getFindingsList())
+                .map(Finding::getDetail)
+                .containsExactly("The topic was deleted from a.");
+        cluster.register(A);
+        assertThat(cluster.explain("audit").getHasRoute()).as("as under stock").isTrue();
+    }
+
+    @Test
+    void belowLevelSixTopicsThatNoEventNamesAreOnlyCountedAndTheirDeletionIsNotLogged() {
+        cluster.useFeatureLevel(5);
         Brokers large = Brokers.broker("large").with(InspectedNode.topics(100));
         cluster.register(large);
         cluster.register(Brokers.broker("small").with("Orders1000", "Orders1099"));
-        cluster.expire(large);
+        cluster.unregister(large);
 
         assertThat(unrouted().countWithoutRoute()).isEqualTo(98);
         assertThat(unrouted().names()).hasSize(Event.TOPICS_NAMED_MAX - 1);
-        assertThat(unrouted().countUnnamed()).isEqualTo(99 - Event.TOPICS_NAMED_MAX);
+        assertThat(losses().getUnnamedTopicCount()).isEqualTo(99 - Event.TOPICS_NAMED_MAX);
+
+        cluster.delete("Orders1001");
+        assertThat(cluster.node.log.entries().getLast()).isInstanceOf(UnregisterBroker.class);
     }
 
     @Test
@@ -157,19 +235,13 @@ class UnroutedTopicsTest {
         assertThat(unrouted().findClosed()).isEmpty();
     }
 
-    @Test
-    void theLossesNameLostBrokersAndTheFirstTopicsWithoutARoute() {
-        Brokers large = Brokers.broker("large").with(InspectedNode.topics(100));
-        cluster.register(large);
-        cluster.expire(large);
-        cluster.fence(A);
+    private static Stream<String> numbered(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(i -> prefix + i);
+    }
 
-        Losses losses = new LostBrokers(cluster.node.log::events, () -> nowMillis)
-                .losses(cluster.node.log.views().view());
-
-        assertThat(losses.getBrokersList()).map(LostBroker::getName).containsExactly("large");
-        assertThat(losses.getTopicCount()).isEqualTo(100);
-        assertThat(losses.getTopicsList()).hasSize(10).allMatch(topic -> topic.startsWith("Orders"));
+    private Losses losses() {
+        LostBrokers lost = new LostBrokers(cluster.node.log::events, () -> nowMillis);
+        return unrouted().toLosses(lost.of(cluster.node.log.views().view()));
     }
 
     private void assertWithoutRoute(String... topics) {
@@ -185,6 +257,6 @@ class UnroutedTopicsTest {
     }
 
     private UnroutedTopics unrouted() {
-        return lostBrokers.unroutedTopics(cluster.node.log.views().view());
+        return removals.unroutedTopics(cluster.node.log.views().view());
     }
 }
