@@ -1,6 +1,8 @@
 package io.github.raftns.cli;
 
+import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.node.FailureKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +32,8 @@ final class HelpCommand implements Callable<Integer> {
         CommandLine command = spec.root().commandLine();
         for (String word : words) {
             if (!command.getSubcommands().containsKey(word)) {
-                ns.note(UsageErrors.unknownCommand(word, command.getCommandSpec()));
+                ns.report(
+                        new CliFailure(FailureKind.USAGE, UsageErrors.unknownCommand(word, command.getCommandSpec())));
                 return CommandLine.ExitCode.USAGE;
             }
             command = command.getSubcommands().get(word);

@@ -10,20 +10,20 @@ final class MqadminCommands {
     private static final Map<String, String> EQUIVALENTS = Map.ofEntries(
             Map.entry("clusterList", "ns brokers"),
             Map.entry("topicList", "ns topics"),
-            Map.entry("topicRoute", "ns route TOPIC"),
-            Map.entry("topicClusterList", "ns route TOPIC"),
-            Map.entry("wipeWritePerm", "ns drain NAME"),
-            Map.entry("addWritePerm", "ns undrain NAME"),
-            Map.entry("updateKvConfig", "ns kv put NAMESPACE KEY VALUE"),
-            Map.entry("deleteKvConfig", "ns kv delete NAMESPACE KEY"),
-            Map.entry("updateOrderConf", "ns kv put ORDER_TOPIC_CONFIG TOPIC VALUE"),
+            Map.entry("topicRoute", "ns route <TOPIC>"),
+            Map.entry("topicClusterList", "ns route <TOPIC>"),
+            Map.entry("wipeWritePerm", "ns drain <NAME>"),
+            Map.entry("addWritePerm", "ns undrain <NAME>"),
+            Map.entry("updateKvConfig", "ns kv put <NAMESPACE> <KEY> <VALUE>"),
+            Map.entry("deleteKvConfig", "ns kv delete <NAMESPACE> <KEY>"),
+            Map.entry("updateOrderConf", "ns kv put ORDER_TOPIC_CONFIG <TOPIC> <VALUE>"),
             Map.entry("getNamesrvConfig", "ns config"),
-            Map.entry("updateNamesrvConfig", "ns config set KEY VALUE"),
+            Map.entry("updateNamesrvConfig", "ns config set <KEY> <VALUE>"),
             Map.entry("getControllerConfig", "ns config"),
-            Map.entry("updateControllerConfig", "ns config set KEY VALUE"),
+            Map.entry("updateControllerConfig", "ns config set <KEY> <VALUE>"),
             Map.entry("getControllerMetaData", "ns status"),
             Map.entry("getSyncStateSet", "ns failover status"),
-            Map.entry("electMaster", "ns failover elect NAME REPLICA"));
+            Map.entry("electMaster", "ns failover elect <NAME> <REPLICA>"));
 
     /** Says where an equivalent does something else than a user of mqadmin would expect. */
     private static final Map<String, String> DIFFERENCES = Map.of(

@@ -1,6 +1,6 @@
 package io.github.raftns.cli;
 
-import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.rpc.model.NearNames;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +18,7 @@ final class UsageErrors {
         if (unmatched.filter(typed -> typed.startsWith("-")).isPresent()) {
             String option = unmatched.get().split("=", -1)[0];
             return "unknown option '" + option + "'" + seeHelp(command)
-                    + Suggestions.question(nearOptions(option, command));
+                    + NearNames.question(nearOptions(option, command));
         }
         if (unmatched.isPresent() && !command.subcommands().isEmpty()) {
             return unknownCommand(unmatched.get(), command);
@@ -41,7 +41,7 @@ final class UsageErrors {
         return MqadminCommands.answer(typed)
                 .filter(answer -> parent.parent() == null)
                 .orElseGet(() -> "unknown command '" + typed + "'" + seeHelp(parent)
-                        + Suggestions.question(typed, parent.subcommands().keySet()));
+                        + NearNames.question(typed, parent.subcommands().keySet()));
     }
 
     private static String seeHelp(CommandSpec command) {
@@ -55,6 +55,6 @@ final class UsageErrors {
                 .filter(name -> word.length() > 1 && name.startsWith("--"))
                 .map(name -> name.substring(2))
                 .toList();
-        return Suggestions.near(word, known).stream().map(name -> "--" + name).toList();
+        return NearNames.of(word, known).stream().map(name -> "--" + name).toList();
     }
 }

@@ -88,8 +88,7 @@ class NsDrainWithBrokersIT {
 
         assertThat(countOnce())
                 .containsPattern("unread +3 +orders +billing")
-                .contains(
-                        "10 no-offset (orders, group billing): the group's offset is beyond", "resetOffsetByTime -s 0");
+                .contains("10 no-offset (orders, group billing): the group's offset is beyond", "-t <TOPIC> -s 0");
     }
 
     @Test

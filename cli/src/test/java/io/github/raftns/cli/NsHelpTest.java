@@ -79,6 +79,20 @@ class NsHelpTest {
     }
 
     @Test
+    void everyCommandIsListedOnceUnderItsTask() {
+        String help = Ns.exactly("--help").out();
+
+        assertThat(help.lines()
+                        .takeWhile(line -> !line.equals("Options:"))
+                        .filter(line -> line.matches("  [a-z].*"))
+                        .map(line -> line.strip().split(" ", -1)[0]))
+                .as("name each command in one CommandGroup")
+                .containsExactlyInAnyOrderElementsOf(
+                        Ns.parser().getSubcommands().keySet());
+        assertThat(help).containsSubsequence("To manage brokers:", "  drain ", "To manage the nodes:", "  member ");
+    }
+
+    @Test
     void theCompletionScriptComesAsJsonToo() {
         assertThat(Ns.exactly("completion", "zsh", "--json").out()).startsWith("{\"shell\":\"zsh\",\"script\":\"#!");
     }
@@ -92,7 +106,7 @@ class NsHelpTest {
         Ns bare = Ns.exactly();
 
         assertThat(bare.code()).isEqualTo(2);
-        assertThat(bare.err()).containsSubsequence("Commands:", "explain", "Options:", "dns:///name:port");
+        assertThat(bare.err()).containsSubsequence("Commands to find out", "explain", "Options:", "dns:///name:port");
         assertThat(Ns.exactly("backup", "--help").out()).contains("raft.restoreFrom");
     }
 }

@@ -52,7 +52,7 @@ class NsStatusIT {
                         "ns: warning: Two claim a. Stop one.",
                         "ns: warning: 1 broker is lost: b\\u000a at h:1; to see when, run: ns brokers",
                         "ns: warning: 30 topics have lost their route, among them audit; a node's /api/unrouted lists"
-                                + " the others; to see why, run: ns explain TOPIC");
+                                + " the others; to see why, run: ns explain <TOPIC>");
         assertThat(ns.lines().getFirst()).endsWith("1 lost. Topics: 30 without a route, 2 not writable.");
         assertThat(Ns.ask(cluster.all(), "status", "--json").out())
                 .contains("\"detail\":\"Two claim a.\"", "\"topics\":[\"audit\"],\"topicCount\":30");

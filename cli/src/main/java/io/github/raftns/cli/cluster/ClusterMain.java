@@ -3,8 +3,8 @@ package io.github.raftns.cli.cluster;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.cli.command.LogSetup;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Timeouts;
+import io.github.raftns.rpc.model.NearNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -223,7 +223,7 @@ final class ClusterMain implements Callable<Integer> {
         if (!words.contains(command)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "unknown command '" + command + "'" + SEE_HELP + Suggestions.question(command, words));
+                    "unknown command '" + command + "'" + SEE_HELP + NearNames.question(command, words));
         }
         return Action.valueOf(command.toUpperCase(Locale.ROOT));
     }
@@ -326,9 +326,9 @@ final class ClusterMain implements Callable<Integer> {
             List<String> known = wrong.getCommandLine().getCommandSpec().options().stream()
                     .map(option -> option.longestName().substring("--".length()))
                     .toList();
-            List<String> near = Suggestions.near(typed.replaceAll("^-+|=.*", ""), known);
+            List<String> near = NearNames.of(typed.replaceAll("^-+|=.*", ""), known);
             return "unknown option " + typed + SEE_HELP
-                    + Suggestions.question(near.stream().map("--"::concat).toList());
+                    + NearNames.question(near.stream().map("--"::concat).toList());
         }
         if (wrong instanceof MissingParameterException missing
                 && missing.getMissing().getFirst() instanceof OptionSpec option) {

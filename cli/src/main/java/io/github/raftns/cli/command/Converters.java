@@ -1,5 +1,8 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.Printable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +39,7 @@ public final class Converters {
             }
             names.add(shown(choice.toString()));
         }
-        String question = Suggestions.question(text, names);
+        String question = NearNames.question(text, names);
         if (names.size() > CHOICES_SHOWN_MAX && !question.isEmpty()) {
             throw new IllegalArgumentException("'" + text + "' is unknown" + question);
         }
@@ -60,6 +63,11 @@ public final class Converters {
             throw new IllegalArgumentException("'" + text + "' is not between 0 and " + max);
         }
         return number.longValue();
+    }
+
+    /** Parses a name. One that is too long with its escapes can only be the printed form of another. */
+    public static <T> T name(String text, Function<String, T> form) {
+        return converted(text.length() > Names.LENGTH_MAX ? Printable.unescaped(text) : text, form);
     }
 
     /** Parses an argument. picocli prints only the message of the exception that this throws, and not its class. */

@@ -28,7 +28,7 @@ public final class Json {
         out.println();
     }
 
-    /** Escapes control characters. Closing this writer leaves the output open. */
+    /** Escapes control characters. It neither flushes nor closes the output, which belongs to the command. */
     private static final class PrintableWriter extends Writer {
         private final PrintWriter out;
 
@@ -42,14 +42,10 @@ public final class Json {
         }
 
         @Override
-        public void flush() {
-            out.flush();
-        }
+        public void flush() {}
 
         @Override
-        public void close() {
-            flush();
-        }
+        public void close() {}
     }
 
     /** Prints the reply to a native request, in the form that the HTTP port gives it. */

@@ -41,7 +41,7 @@ public final class LossReport {
                 "topic has lost its route",
                 "topics have lost their route",
                 losses.getTopicsList().stream().limit(TOPICS_NAMED_MAX).toList(),
-                whyTopicsAreLeftOut(losses) + "to see why, run: ns explain TOPIC");
+                whyTopicsAreLeftOut(losses) + "to see why, run: ns explain <TOPIC>");
     }
 
     private static String whyTopicsAreLeftOut(Losses losses) {

@@ -2,6 +2,7 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.client.api.NameServerException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ public record NodeFailure(String address, CallFailed.Kind kind, String problem) 
 
     /** Returns the failure of a read that no node has served. */
     public static CliFailure ofRead(List<NodeFailure> failures) {
-        return new CliFailure(describe(failures));
+        return new CliFailure(kindOf(failures), describe(failures));
     }
 
     /** Returns the failure of a change that is safe to repeat. It says whether the change may still take effect. */
@@ -28,23 +29,45 @@ public record NodeFailure(String address, CallFailed.Kind kind, String problem) 
                 .filter(NodeFailure::mayHaveExecuted)
                 .map(NodeFailure::address)
                 .collect(Collectors.joining(", "));
-        return new CliFailure(
-                uncertain.isEmpty()
-                        ? describe(failures)
-                        : "the request to " + uncertain + " may still take effect, and the command can be repeated: "
+        return uncertain.isEmpty()
+                ? ofRead(failures)
+                : new CliFailure(
+                        FailureKind.UNCERTAIN,
+                        "the request to " + uncertain + " may still take effect, and the command can be repeated: "
                                 + reasons(failures));
     }
 
-    /** Says why a call of the native client has failed. */
-    public static String describe(NameServerException failure) {
+    /** Returns the failure of a call of the native client, which a command makes only after a node has answered. */
+    public static CliFailure ofClient(NameServerException failure) {
+        if (failure.mayHaveBeenApplied()) {
+            return new CliFailure(FailureKind.UNCERTAIN, failure.getMessage() + adviceFor(failure));
+        }
         return failure.attempts().stream()
-                .filter(attempt ->
-                        !failure.mayHaveBeenApplied() && attempt.outcome().startsWith("no permission"))
+                .filter(attempt -> attempt.outcome().startsWith("no permission"))
                 .findFirst()
-                .map(attempt -> of(new Answer<>(attempt.node(), null, CallFailed.notPermitted(attempt.outcome()))))
-                .map(NodeFailure::asRefusal)
-                .orElse(failure.getMessage()
-                        + (failure.reason() == NameServerException.Reason.NO_ANSWER ? SEE_STATUS : ""));
+                .map(attempt -> ofRead(
+                        List.of(of(new Answer<>(attempt.node(), null, CallFailed.notPermitted(attempt.outcome()))))))
+                .orElseGet(() -> new CliFailure(
+                        failure.reason() == NameServerException.Reason.NO_ANSWER
+                                ? FailureKind.UNAVAILABLE
+                                : FailureKind.FAILED,
+                        failure.getMessage() + adviceFor(failure)));
+    }
+
+    private static String adviceFor(NameServerException failure) {
+        return failure.reason() == NameServerException.Reason.NO_ANSWER ? SEE_STATUS : "";
+    }
+
+    /** Returns the kind of failure for a request that no node has served. */
+    public static FailureKind kindOf(List<NodeFailure> failures) {
+        List<NodeFailure> sent = sent(failures);
+        if (sent.stream().allMatch(failure -> failure.kind() == CallFailed.Kind.NO_ANSWER)) {
+            return FailureKind.UNREACHABLE;
+        }
+        if (sent.stream().anyMatch(failure -> failure.kind() == CallFailed.Kind.UNAVAILABLE)) {
+            return FailureKind.UNAVAILABLE;
+        }
+        return sent.stream().anyMatch(NodeFailure::refused) ? FailureKind.DENIED : FailureKind.FAILED;
     }
 
     /** Says why no node has served a request. */
@@ -53,11 +76,10 @@ public record NodeFailure(String address, CallFailed.Kind kind, String problem) 
         if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
             return sent.get(0).asRefusal();
         }
-        boolean someAnswered = sent.stream().anyMatch(failure -> failure.kind() != CallFailed.Kind.NO_ANSWER);
-        boolean unavailable = sent.stream().anyMatch(failure -> failure.kind() == CallFailed.Kind.UNAVAILABLE);
-        return (someAnswered ? "no node can serve this: " : "no node answers: ")
+        FailureKind kind = kindOf(failures);
+        return (kind == FailureKind.UNREACHABLE ? "no node answers: " : "no node can serve this: ")
                 + reasons(failures)
-                + (unavailable ? SEE_STATUS : "");
+                + (kind == FailureKind.UNAVAILABLE ? SEE_STATUS : "");
     }
 
     /** Gives each reason once, after the addresses that share it. */

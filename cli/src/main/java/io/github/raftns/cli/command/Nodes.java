@@ -8,6 +8,7 @@ import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.cli.node.NodeHttp;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Progress;
+import io.github.raftns.cli.topics.TopicsFailure;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -15,17 +16,23 @@ import io.github.raftns.rpc.wire.KvNamespaces;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Sends a request to one or several nodes at once, and waits for each with a deadline. Thread-safe. */
 public final class Nodes implements AutoCloseable {
     private final NodeConnector client;
+    private final Consumer<Answer<?>> observer;
 
-    Nodes(NodeConnector client) {
+    /** @param observer gets the outcome of each request, on any thread */
+    Nodes(NodeConnector client, Consumer<Answer<?>> observer) {
         this.client = client;
+        this.observer = observer;
     }
 
     public <T> Answer<T> ask(HostPort address, NodeConnection.Call<T> request) {
-        return client.ask(address, request);
+        Answer<T> answer = client.ask(address, request);
+        observer.accept(answer);
+        return answer;
     }
 
     /** Returns one answer for each address, in the same order. */
@@ -35,25 +42,31 @@ public final class Nodes implements AutoCloseable {
 
     /** Asks one node, for a caller that needs to know the kind of a failure. */
     public <T> T call(HostPort address, NodeConnection.Call<T> request) throws CallFailed {
-        return client.call(address, request);
+        Answer<T> answer = ask(address, request);
+        if (!answer.given()) {
+            throw answer.failure();
+        }
+        return answer.value();
     }
 
     public List<KvNamespace> kvNamespaces(HostPort address) throws CliFailure {
         Answer<KvNamespaces> answer = ask(address, NodeConnection::kvNamespaces);
         if (!answer.given()) {
-            throw new CliFailure("the key-value namespaces of " + address + " cannot be listed: " + answer.problem());
+            throw new CliFailure(
+                    NodeFailure.kindOf(List.of(NodeFailure.of(answer))),
+                    "the key-value namespaces of " + address + " cannot be listed: " + answer.problem());
         }
         return answer.value().getNamesList().stream().map(KvNamespace::new).toList();
     }
 
     /** Returns a reader of routes that uses the first of these servers that answers. */
     public NameServers nameServers(List<HostPort> addresses) {
-        return new NameServers(
-                client,
-                addresses,
-                failures -> NodeFailure.describe(failures.entrySet().stream()
-                        .map(failure -> NodeFailure.of(new Answer<>(failure.getKey(), null, failure.getValue())))
-                        .toList()));
+        return new NameServers(client, addresses, failures -> {
+            CliFailure failure = NodeFailure.ofRead(failures.entrySet().stream()
+                    .map(each -> NodeFailure.of(new Answer<>(each.getKey(), null, each.getValue())))
+                    .toList());
+            return new TopicsFailure(failure.kind(), failure.getMessage());
+        });
     }
 
     public Progress progress(NsContext ns) {

@@ -1,5 +1,7 @@
 package io.github.raftns.cli.command;
 
+import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.client.ClientOptions;
@@ -11,8 +13,12 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,6 +30,9 @@ import picocli.CommandLine.Spec;
 public class NsContext {
     /** A call of the native client may try this many nodes, each for as long as {@code --timeout} allows. */
     private static final int TIMEOUTS_PER_CALL = 3;
+
+    /** An advised command follows a colon, or has an indented line of its own. */
+    private static final Pattern ADVISED_COMMAND = Pattern.compile("(: |^  )ns [a-z]");
 
     @Option(
             names = {"-n", "--address", "--namesrvAddr"},
@@ -55,6 +64,14 @@ public class NsContext {
     private CommandSpec spec;
 
     private List<HostPort> addresses = List.of();
+
+    private Optional<CliFailure> failure = Optional.empty();
+
+    /** The last reason why each server has not served a request. */
+    private final Map<HostPort, NodeFailure> unserved = Collections.synchronizedMap(new LinkedHashMap<>());
+
+    private volatile boolean wasServed;
+    private volatile boolean hasAdvised;
 
     protected NsContext() {}
 
@@ -106,7 +123,7 @@ public class NsContext {
             List<HostPort> found =
                     client.cluster().nodes().stream().map(NodeView::address).toList();
             if (found.isEmpty()) {
-                throw new CliFailure("no node is found at " + place + ": " + problem);
+                throw new CliFailure(FailureKind.UNREACHABLE, "no node is found at " + place + ": " + problem);
             }
             return found;
         }
@@ -136,7 +153,15 @@ public class NsContext {
     }
 
     public Nodes connect() throws CliFailure {
-        return new Nodes(new NodeConnector(timeout, security().tls(), security().credentials()));
+        return new Nodes(new NodeConnector(timeout, security().tls(), security().credentials()), this::observe);
+    }
+
+    private void observe(Answer<?> answer) {
+        if (answer.given()) {
+            wasServed = true;
+        } else {
+            unserved.put(answer.address(), NodeFailure.of(answer));
+        }
     }
 
     /** Returns the token that {@code --token-file} names. */
@@ -186,7 +211,10 @@ public class NsContext {
                         .withTimeout(timeout.multipliedBy(TIMEOUTS_PER_CALL)));
     }
 
-    /** Returns whether a write to the output has failed, as it does once the reader of a pipe has gone. */
+    /**
+     * Flushes the output, as a command that streams must do after each line. Returns whether a write has failed, as it
+     * does once the reader of a pipe has gone.
+     */
     public boolean outputClosed() {
         return out().checkError();
     }
@@ -198,11 +226,52 @@ public class NsContext {
 
     /** Prints one line of output, with control characters as escapes. */
     public void print(String line) {
-        out().println(Printable.of(line));
+        out().println(printable(line));
     }
 
     /** Prints a message to standard error, with control characters as escapes. */
     public void note(String line) {
-        spec.commandLine().getErr().println("ns: " + Printable.of(line));
+        spec.commandLine().getErr().println("ns: " + printable(line));
+    }
+
+    private String printable(String line) {
+        if (ADVISED_COMMAND.matcher(line).find()) {
+            hasAdvised = true;
+        }
+        return Printable.of(line);
+    }
+
+    /** Returns whether the output has advised a command of {@code ns}. */
+    protected boolean hasAdvised() {
+        return hasAdvised;
+    }
+
+    /** Prints a failure to standard error, and keeps it for the JSON. A command usually throws it instead. */
+    public void report(CliFailure failed) {
+        failed.details().forEach(this::note);
+        note(failed.getMessage());
+        setFailure(failed);
+    }
+
+    /** Says what the JSON is to give as the reason, for a command that returns its exit code itself. */
+    public void setFailure(CliFailure failed) {
+        failure = Optional.of(failed);
+    }
+
+    /**
+     * Returns why the command has not exited with 0. If no node has served any request, their failures decide a kind
+     * that the command has left open, so that no script takes silence for a no.
+     */
+    protected CliFailure failure() {
+        boolean hasKind =
+                failure.filter(failed -> failed.kind() != FailureKind.FAILED).isPresent();
+        if (hasKind || wasServed || unserved.isEmpty()) {
+            return failure.orElseGet(() -> new CliFailure(
+                    FailureKind.PROBLEM,
+                    "the command has found a problem; the other fields or standard error say which"));
+        }
+        CliFailure ofNodes = NodeFailure.ofRead(List.copyOf(unserved.values()));
+        return failure.map(failed -> new CliFailure(ofNodes.kind(), failed.getMessage(), failed.details()))
+                .orElse(ofNodes);
     }
 }

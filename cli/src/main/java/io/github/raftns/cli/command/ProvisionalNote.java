@@ -15,7 +15,7 @@ public final class ProvisionalNote {
     public static void print(NsContext ns, HostPort address, NodeStatus status) {
         if (status.getProvisionalRoutes()) {
             ns.note("this is the committed state; stock clients of " + address
-                    + " get provisional routes, which 'ns explain TOPIC' shows");
+                    + " get provisional routes, which 'ns explain <TOPIC>' shows");
         }
     }
 }

@@ -261,7 +261,7 @@ public final class NodeConnection implements AutoCloseable {
         }
     }
 
-    private static CallFailed failure(BodyException unreadable) {
+    public static CallFailed failure(BodyException unreadable) {
         return new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable);
     }
 

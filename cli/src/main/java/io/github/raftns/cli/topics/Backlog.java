@@ -123,20 +123,21 @@ final class Backlog {
         IntPredicate isBeyondEnd = id -> offset(each, id) > queues.get(id).end();
         found.add(new Remainder(
                 kind, unread(each, isBeyondEnd.negate()), each.topic(), each.group(), advice(kind, each)));
-        found.add(new Remainder(
-                kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
-                unread(each, isBeyondEnd),
-                each.topic(),
-                each.group(),
-                "the group's offset is beyond a queue's end, so it may skip these; before it starts, run mqadmin"
-                        + " resetOffsetByTime -s 0, after which it reads the topic again on all brokers"));
+        found.add(
+                new Remainder(
+                        kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
+                        unread(each, isBeyondEnd),
+                        each.topic(),
+                        each.group(),
+                        "the group's offset is beyond a queue's end, so it may skip these; before it starts, run"
+                                + " 'mqadmin resetOffsetByTime -g <GROUP> -t <TOPIC> -s 0', after which it reads the" + " topic again on all brokers"));
     }
 
     private String advice(Kind kind, Subscription each) {
         TopicSettings topic = facts.topics().get(new TopicName(each.topic()));
         if (unread(each, id -> id >= topic.readQueues()) > 0) {
             return "some are in queues that the topic no longer offers; raise its readQueueNums and writeQueueNums on"
-                    + " this broker with mqadmin updateTopic";
+                    + " this broker with mqadmin updateTopic, which resets the permission unless -p repeats it";
         }
         GroupSettings group = facts.consumers().groups().getOrDefault(each.group(), GroupSettings.NONE);
         int ofBroker = Integer.parseInt(facts.settings().get("brokerPermission").orElse("6"));

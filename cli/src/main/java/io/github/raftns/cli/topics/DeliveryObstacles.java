@@ -59,7 +59,7 @@ final class DeliveryObstacles {
                 .filter(address -> outer.find(target.name(), address).isEmpty())
                 .map(address -> target.name() + " at " + address
                         + " has no outer address, so outer clients could not reach it; add --ignore-outer-addresses, or run: "
-                        + OuterAddressText.command("set", target.name(), address) + " HOST:PORT")
+                        + OuterAddressText.command("set", target.name(), address) + " <HOST:PORT>")
                 .toList();
     }
 }

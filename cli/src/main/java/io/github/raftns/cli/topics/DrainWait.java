@@ -6,6 +6,8 @@ import io.github.raftns.cli.topics.Remainder.Kind;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.ShellText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -140,8 +142,9 @@ public final class DrainWait {
         Map<BrokerName, RouteGroup> routed = servers.brokers();
         RouteGroup group = routed.get(name);
         if (group == null || !group.hasMaster()) {
-            throw new TopicsFailure(name
-                    + " has no master in the routes; start it, or if it is retired, end the drain with ns undrain");
+            throw new TopicsFailure(
+                    name + " has no master in the routes; start it, or if it is retired, end the drain with: "
+                            + ShellText.command("ns undrain", name.value()));
         }
         if (master.filter(known -> known.address.equals(group.addresses().get(BrokerId.MASTER)))
                 .isEmpty()) {
@@ -186,7 +189,7 @@ public final class DrainWait {
         options.excludedGroups().stream()
                 .filter(group -> !known.contains(group))
                 .forEach(group -> progress.warn(name + " has no group '" + group + "'; correct --exclude-group"
-                        + TopicSelection.suggestion(group, known.stream())));
+                        + NearNames.question(group, known)));
     }
 
     /**

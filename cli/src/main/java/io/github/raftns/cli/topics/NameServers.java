@@ -2,6 +2,7 @@ package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnector;
@@ -48,7 +49,7 @@ public final class NameServers {
     private final NodeConnector connector;
 
     private final List<HostPort> addresses;
-    private final Function<Map<HostPort, CallFailed>, String> describeFailures;
+    private final Function<Map<HostPort, CallFailed>, TopicsFailure> ifNoneAnswers;
 
     private interface Read<T> {
         T from(HostPort server) throws CallFailed;
@@ -58,19 +59,19 @@ public final class NameServers {
         T decode(EncodedBody body) throws BodyException;
     }
 
-    /** @param describeFailures builds the error message when no server answers */
+    /** @param ifNoneAnswers builds the failure from the reason of each server */
     public NameServers(
             NodeConnector connector,
             List<HostPort> addresses,
-            Function<Map<HostPort, CallFailed>, String> describeFailures) {
+            Function<Map<HostPort, CallFailed>, TopicsFailure> ifNoneAnswers) {
         this.connector = connector;
         this.addresses = new ArrayList<>(addresses);
-        this.describeFailures = describeFailures;
+        this.ifNoneAnswers = ifNoneAnswers;
     }
 
     /** Returns a reader with the same servers, for use by another thread. */
     NameServers copy() {
-        return new NameServers(connector, addresses, describeFailures);
+        return new NameServers(connector, addresses, ifNoneAnswers);
     }
 
     public SortedMap<BrokerName, RouteGroup> brokers() {
@@ -145,9 +146,10 @@ public final class NameServers {
                         .map(Answer::value)
                         .filter(status -> status.getRole().equals("LEADER"))
                         .max(Comparator.comparingLong(NodeStatus::getTerm)) // a deposed leader may not know it yet
-                        .orElseThrow(
-                                () -> new TopicsFailure("no leader answers, and only a leader knows whether two brokers"
-                                        + " claim the name " + broker + "; run this again when ns status shows one"));
+                        .orElseThrow(() -> new TopicsFailure(
+                                FailureKind.UNAVAILABLE,
+                                "no leader answers, and only a leader knows whether two brokers" + " claim the name "
+                                        + broker + "; run this again when ns status shows one"));
         return leader.getNameConflictsList().stream()
                 .filter(conflict -> conflict.getBroker().equals(broker.value()))
                 .map(Finding::getDetail)
@@ -215,7 +217,7 @@ public final class NameServers {
             }
         }
         if (failures.size() == addresses.size()) {
-            throw new TopicsFailure(describeFailures.apply(failures));
+            throw ifNoneAnswers.apply(failures);
         }
         failures.forEach((server, failed) -> progress.warn(
                 server + " could not be checked, so consumers that use it may not get the new queues in time: "
@@ -262,7 +264,7 @@ public final class NameServers {
                 Collections.rotate(addresses, -1);
             }
         }
-        throw new TopicsFailure(describeFailures.apply(failures));
+        throw ifNoneAnswers.apply(failures);
     }
 
     private static <T> T decode(HostPort server, EncodedBody body, Decoder<T> decoder) {

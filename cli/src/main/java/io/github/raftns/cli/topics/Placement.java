@@ -1,6 +1,7 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
@@ -9,6 +10,7 @@ import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -252,8 +254,8 @@ public final class Placement {
                 .findFirst();
     }
 
-    boolean knows(BrokerName name) {
-        return brokers.containsKey(name);
+    List<String> names() {
+        return brokers.keySet().stream().map(BrokerName::value).toList();
     }
 
     /** @throws TopicsFailure if the name is unknown or has no master */
@@ -266,15 +268,15 @@ public final class Placement {
                 .filter(line -> line.startsWith(name + " "))
                 .findFirst();
         if (problem.isPresent()) {
-            throw new TopicsFailure(problem.get());
+            throw new TopicsFailure(FailureKind.PROBLEM, problem.get());
         }
         if (group != null) {
-            throw new TopicsFailure(name + " has no master; start it, or wait for the election");
+            throw new TopicsFailure(FailureKind.PROBLEM, name + " has no master; start it, or wait for the election");
         }
         throw new TopicsFailure(
+                FailureKind.NOT_FOUND,
                 "no broker name '" + name + "' is in the routes; start that broker, or check the spelling"
-                        + TopicSelection.suggestion(
-                                name.value(), brokers.keySet().stream().map(BrokerName::value)));
+                        + NearNames.question(name.value(), names()));
     }
 
     boolean isSystem(TopicName topic) {

@@ -5,6 +5,7 @@ import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.Printable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +50,13 @@ public final class Spread {
     /** A broker's name may itself contain a blank or a comma. */
     private static Stream<BrokerName> namesIn(BrokerName typed, Placement placement) {
         try {
-            List<String> items = placement.knows(typed) ? List.of() : ListText.items(typed.value());
-            return items.isEmpty() ? Stream.of(typed) : items.stream().map(BrokerName::new);
+            List<String> items = placement.names().contains(typed.value()) ? List.of() : ListText.items(typed.value());
+            return items.isEmpty()
+                    ? Stream.of(typed)
+                    : items.stream()
+                            .map(item ->
+                                    Printable.resolve(item, placement.names()).orElse(item))
+                            .map(BrokerName::new);
         } catch (IllegalArgumentException mistyped) {
             throw new TopicsFailure(mistyped.getMessage());
         }

@@ -1,11 +1,13 @@
 package io.github.raftns.cli.topics;
 
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.topics.SpreadFacts.Delivery;
 import io.github.raftns.cli.topics.SpreadFacts.Master;
 import io.github.raftns.cli.topics.SpreadFacts.Orderliness;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,8 +49,10 @@ final class SpreadFactsReader {
         Set<String> groups = source.consumers().groups().keySet();
         for (String group : request.excludedGroups()) {
             if (!groups.contains(group)) {
-                throw new TopicsFailure(source.name() + " has no group '" + group + "'; correct --exclude-group"
-                        + TopicSelection.suggestion(group, groups.stream()));
+                throw new TopicsFailure(
+                        FailureKind.NOT_FOUND,
+                        source.name() + " has no group '" + group + "'; correct --exclude-group"
+                                + NearNames.question(group, groups));
             }
         }
     }

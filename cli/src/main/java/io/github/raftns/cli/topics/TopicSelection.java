@@ -1,5 +1,6 @@
 package io.github.raftns.cli.topics;
 
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Set;
@@ -27,16 +28,15 @@ public record TopicSelection(SortedSet<TopicName> named, SortedSet<TopicName> ex
                 .filter(topic -> !topics.contains(topic))
                 .findFirst()
                 .ifPresent(topic -> {
-                    throw new TopicsFailure(owner + " has no application topic '" + topic + "'; correct "
-                            + (named.contains(topic) ? "--topic" : "--exclude")
-                            + suggestion(topic.value(), topics.stream().map(TopicName::value)));
+                    throw new TopicsFailure(
+                            FailureKind.NOT_FOUND,
+                            owner + " has no application topic '" + topic + "'; correct "
+                                    + (named.contains(topic) ? "--topic" : "--exclude")
+                                    + NearNames.question(
+                                            topic.value(),
+                                            topics.stream()
+                                                    .map(TopicName::value)
+                                                    .toList()));
                 });
-    }
-
-    static String suggestion(String typed, Stream<String> known) {
-        return NearNames.of(typed, known, 1).stream()
-                .map(name -> "; did you mean '" + name + "'?")
-                .findFirst()
-                .orElse("");
     }
 }

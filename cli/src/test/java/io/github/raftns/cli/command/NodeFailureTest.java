@@ -10,9 +10,11 @@ import org.junit.jupiter.api.Test;
 class NodeFailureTest {
     @Test
     void onlyAnUnansweredCallOfTheClientPointsToTheStatus() {
-        assertThat(NodeFailure.describe(new NameServerException(Reason.NO_ANSWER, "timed out", true, List.of())))
+        assertThat(NodeFailure.ofClient(new NameServerException(Reason.NO_ANSWER, "timed out", true, List.of()))
+                        .getMessage())
                 .isEqualTo("timed out; it may have been applied; to see why, run: ns status");
-        assertThat(NodeFailure.describe(new NameServerException(Reason.REFUSED, "too large", false, List.of())))
+        assertThat(NodeFailure.ofClient(new NameServerException(Reason.REFUSED, "too large", false, List.of()))
+                        .getMessage())
                 .isEqualTo("too large");
     }
 }

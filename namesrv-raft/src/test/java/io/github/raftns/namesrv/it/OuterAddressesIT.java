@@ -95,7 +95,7 @@ class OuterAddressesIT {
 
         awaitOuterReplies(List.of(1), inner -> inner);
         String warning = "warning: c at " + A + " has no outer address";
-        assertThat(operator.run("status")).contains(warning, "ns address set c " + A + " HOST:PORT");
+        assertThat(operator.run("status")).contains(warning, "ns address set c " + A + " <HOST:PORT>");
         assertThat(operator.run("address", "list"))
                 .contains(warning, "none: outer clients get " + A)
                 .containsPattern("a +absent +" + A + " +mq.example:30911");

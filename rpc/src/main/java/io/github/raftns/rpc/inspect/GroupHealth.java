@@ -86,7 +86,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
                     GroupFinding.Kind.HELD,
                     detail + " It has no live master.",
                     "Choose the replica that was the master last, because the messages that it lacks are lost, and"
-                            + " run: " + ShellText.command("ns failover adopt --master REPLICA", group.getName()));
+                            + " run: " + ShellText.command("ns failover adopt --master <REPLICA>", group.getName()));
         }
         return new GroupFinding(
                 GroupFinding.Kind.HELD,
@@ -130,7 +130,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
                         + " bytes that the master had confirmed. So the election waits for a replica that has them.");
         sentences.add("To lose those messages instead, run: " + ShellText.command("ns failover elect", group.getName())
                 + " "
-                + (running(members).size() == 1 ? Long.toString(shrunk.get(0).getId()) : "REPLICA"));
+                + (running(members).size() == 1 ? Long.toString(shrunk.get(0).getId()) : "<REPLICA>"));
         return Optional.of(String.join(" ", sentences));
     }
 
@@ -152,8 +152,13 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     }
 
     private String cleanCommand() {
-        return "mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c " + ShellText.quoted(group.getCluster()) + " -bn "
-                + ShellText.quoted(group.getName());
+        return cleanCommand(group.getCluster(), group.getName());
+    }
+
+    /** Returns the command that removes a whole group, or after {@code -b} some of its replicas. */
+    public static String cleanCommand(String cluster, String name) {
+        return "mqadmin cleanBrokerMetadata -a <CONTROLLER_ADDRESS> -c " + ShellText.quoted(cluster) + " -bn "
+                + ShellText.quoted(name);
     }
 
     private String howToGetAMaster() {

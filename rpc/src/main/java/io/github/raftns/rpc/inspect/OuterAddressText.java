@@ -21,7 +21,7 @@ public final class OuterAddressText {
                         + ", so consumers can miss messages")
                 .orElse("");
         return broker + " at " + registered + " has no outer address, so outer clients dial the registered one" + clash
-                + "; run: " + command("set", broker, registered) + " HOST:PORT";
+                + "; run: " + command("set", broker, registered) + " <HOST:PORT>";
     }
 
     public static String ignored(String key, String reason) {

@@ -3,6 +3,9 @@ package io.github.raftns.rpc.inspect;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ShellText;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Holds what both the nodes and {@code ns} know of {@code ns topics spread}. */
 public final class TopicSpread {
@@ -21,10 +24,15 @@ public final class TopicSpread {
 
     /** Returns the command that prints the plan, quoted for a shell. */
     public static String command(BrokerName source, BrokerName target) {
-        return "ns topics spread" + option("from", source.value()) + option("to", target.value());
+        return command(source, List.of(target));
     }
 
-    /** Returns one more option of that command, with a blank before it. */
+    public static String command(BrokerName source, Collection<BrokerName> targets) {
+        return "ns topics spread" + option("from", source.value())
+                + targets.stream().map(target -> option("to", target.value())).collect(Collectors.joining());
+    }
+
+    /** Returns a long option of {@code ns} with its value, with a blank before it. */
     public static String option(String name, String value) {
         return " --" + name + (value.startsWith("-") || value.startsWith("@") ? "=" : " ") + ShellText.quoted(value);
     }

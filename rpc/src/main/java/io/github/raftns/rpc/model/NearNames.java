@@ -1,8 +1,12 @@
 package io.github.raftns.rpc.model;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,28 +20,74 @@ public final class NearNames {
     /** A near name may differ by one edit, plus one more for every four characters. */
     private static final int CHARACTERS_PER_EDIT = 4;
 
-    private record Candidate(String name, int edits) {}
+    private static final int SHOWN_MAX = 3;
+
+    /** RocketMQ takes a comment in a broker's file for a part of the value, as in {@code broker-b # spare}. */
+    private static final Pattern COMMENT = Pattern.compile("(?s)\\s*(#.*)?");
+
+    private record Candidate(String name, int distance) {}
 
     private NearNames() {}
 
     /**
-     * Returns at most {@code limit} of the names that are a few edits away, ignoring case. The nearest comes first,
-     * and equally near ones are sorted.
+     * Returns at most {@code limit} names, ignoring case. First come those that only add a comment to the typed name,
+     * then those that are a few edits away, and then the others that begin with it. Equally near ones are sorted.
+     * A namespace, as in {@code prod%orders}, counts as one edit if the rest is equal.
      */
     public static List<String> of(String typed, Stream<String> known, int limit) {
+        return nearest(typed, known, true).limit(limit).toList();
+    }
+
+    /** Returns the few names that a message offers. */
+    public static List<String> of(String typed, Collection<String> known) {
+        return of(typed, known.stream().distinct(), SHOWN_MAX);
+    }
+
+    /** Returns the nearest name that is a few edits away, for a caller that must not take a prefix for a typo. */
+    public static Optional<String> ofTypo(String typed, Collection<String> known) {
+        return nearest(typed, known.stream(), false).findFirst();
+    }
+
+    /** Returns the end of a message about an unknown name, which is empty if no known name is near. */
+    public static String question(String typed, Collection<String> known) {
+        return question(of(typed, known));
+    }
+
+    /** Returns the end of a message that offers these names, which is empty if there are none. */
+    public static String question(List<String> names) {
+        return names.isEmpty() ? "" : "; did you mean '" + String.join("' or '", names) + "'?";
+    }
+
+    private static Stream<String> nearest(String typed, Stream<String> known, boolean withLonger) {
         String wanted = comparable(typed);
-        return known.<Candidate>mapMulti((name, near) -> {
-                    String other = comparable(name);
-                    int allowed = 1 + Math.min(wanted.length(), other.length()) / CHARACTERS_PER_EDIT;
-                    int edits = edits(wanted, other, allowed);
-                    if (edits <= allowed) {
-                        near.accept(new Candidate(name, edits));
-                    }
-                })
-                .sorted(Comparator.comparingInt(Candidate::edits).thenComparing(Candidate::name))
-                .limit(limit)
-                .map(Candidate::name)
-                .toList();
+        return known.<Candidate>mapMulti((name, near) -> distance(wanted, comparable(name), withLonger)
+                        .ifPresent(distance -> near.accept(new Candidate(name, distance))))
+                .sorted(Comparator.comparingInt(Candidate::distance).thenComparing(Candidate::name))
+                .map(Candidate::name);
+    }
+
+    /** Returns nothing if the other name is not near. */
+    private static OptionalInt distance(String wanted, String other, boolean withLonger) {
+        boolean begins = withLonger && !wanted.isEmpty() && other.startsWith(wanted);
+        if (begins && COMMENT.matcher(other.substring(wanted.length())).matches()) {
+            return OptionalInt.of(0);
+        }
+        int allowed = 1 + Math.min(wanted.length(), other.length()) / CHARACTERS_PER_EDIT;
+        int edits = edits(wanted, other, allowed);
+        String bare = withoutNamespace(wanted);
+        if (bare.equals(withoutNamespace(other))) {
+            return OptionalInt.of(Math.min(edits, (bare.equals(wanted) ? 0 : 1) + (bare.equals(other) ? 0 : 1)));
+        }
+        if (edits <= allowed) {
+            return OptionalInt.of(edits);
+        }
+        return begins ? OptionalInt.of(Integer.MAX_VALUE) : OptionalInt.empty();
+    }
+
+    /** A name that begins with the separator, as that of a retry topic does, has no namespace there. */
+    private static String withoutNamespace(String name) {
+        int separator = name.indexOf('%');
+        return separator > 0 ? name.substring(separator + 1) : name;
     }
 
     private static String comparable(String name) {

@@ -1,13 +1,19 @@
 package io.github.raftns.rpc.model;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Escapes untrusted text for one line of a log or a terminal. It escapes the characters that would end the line,
- * control the terminal or change the direction of writing. The result is not meant to be parsed.
+ * control the terminal or change the direction of writing. The result may be ambiguous, so only {@link
+ * #resolve} takes it back, among known names.
  */
 public final class Printable {
     private static final int EXCERPT_LENGTH_MAX = 200;
+    private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9a-f]{4})");
 
     private Printable() {}
 
@@ -69,6 +75,29 @@ public final class Printable {
             }
         }
         return !text.isEmpty();
+    }
+
+    /** Returns whether the text may be the printed form of another. */
+    public static boolean hasEscape(String text) {
+        return !unescaped(text).equals(text);
+    }
+
+    /** Returns the text with a character in place of each escape that {@link #of} may have written. */
+    public static String unescaped(String text) {
+        return ESCAPE.matcher(text).replaceAll(escape -> {
+            char c = (char) Integer.parseInt(escape.group(1), 16);
+            return Matcher.quoteReplacement(isSteering(c) ? String.valueOf(c) : escape.group());
+        });
+    }
+
+    /** Returns the typed name if it is known, or else the only known name that is printed like it. */
+    public static Optional<String> resolve(String typed, Collection<String> known) {
+        if (known.contains(typed)) {
+            return Optional.of(typed);
+        }
+        List<String> alike =
+                known.stream().filter(name -> of(name).equals(typed)).distinct().toList();
+        return alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.empty();
     }
 
     /** Returns whether the character controls the display and is not shown itself. */

@@ -3,7 +3,12 @@ package io.github.raftns.rpc.model;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Writes words for the commands that messages suggest, so that a shell takes a name as text whatever it holds. */
+/**
+ * Writes words for the commands that messages suggest, so that a shell takes a name as text whatever it holds.
+ *
+ * <p>What the user must fill in is written without quotes as {@code <QUEUES>}. A shell takes that for a redirection
+ * that fails, and so does not run the command.
+ */
 public final class ShellText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
@@ -23,7 +28,8 @@ public final class ShellText {
         if (UNPRINTABLE.matcher(word).find()) {
             return withOctalEscapes(word);
         }
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        boolean isPlain = PLAIN.matcher(word).matches() && !word.startsWith("="); // zsh expands =word
+        return isPlain ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Returns the command with one argument that is not taken for an option. */

@@ -52,7 +52,7 @@ class GroupHealthTest {
 
         assertThat(finding().advice())
                 .isEqualTo("Start replica 2 at h:2 and replica 6 at h:6 and replica 7 at h:7. If the older replicas are"
-                        + " gone for good, run: mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c CL -bn a -b"
+                        + " gone for good, run: mqadmin cleanBrokerMetadata -a <CONTROLLER_ADDRESS> -c CL -bn a -b"
                         + " '3;4;5'");
     }
 
@@ -107,7 +107,7 @@ class GroupHealthTest {
         routed.put(0L, "h:1");
 
         assertThat(finding().advice())
-                .endsWith("mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c '$(c)' -bn 'a; b'")
+                .endsWith("mqadmin cleanBrokerMetadata -a <CONTROLLER_ADDRESS> -c '$(c)' -bn 'a; b'")
                 .doesNotContain("Start");
     }
 
@@ -123,7 +123,7 @@ class GroupHealthTest {
         assertThat(health().lacksMaster()).isFalse();
         group.getReplicasBuilder(0).setStarting(true);
 
-        assertThat(finding().advice()).endsWith("are lost, and run: ns failover adopt --master REPLICA -- -a");
+        assertThat(finding().advice()).endsWith("are lost, and run: ns failover adopt --master <REPLICA> -- -a");
         assertThat(health().lacksMaster()).isTrue();
     }
 

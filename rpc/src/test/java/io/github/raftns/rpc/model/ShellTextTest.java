@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +19,18 @@ class ShellTextTest {
 
         assertThat(shell.getInputStream().readAllBytes()).isEqualTo(name.getBytes(StandardCharsets.UTF_8));
         assertThat(shell.waitFor()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"touch ran <QUEUES>", "touch ran -r <QUEUES> -w 4", "touch <HOST:PORT> -- ran"})
+    void aShellRunsNoCommandThatHasAPlaceholder(String command, @TempDir Path directory)
+            throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("bash", "-c", command)
+                .directory(directory.toFile())
+                .start();
+
+        assertThat(shell.waitFor()).isNotZero();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

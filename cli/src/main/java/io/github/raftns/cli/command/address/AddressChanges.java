@@ -8,6 +8,7 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
@@ -67,7 +68,8 @@ final class AddressChanges {
         Map<String, String> ignored = written.addresses().ignored();
         for (AddressPlan.Change change : changes) {
             if (ignored.containsKey(change.key())) {
-                throw new CliFailure(OuterAddressText.ignored(change.key(), ignored.get(change.key())));
+                throw new CliFailure(
+                        FailureKind.PROBLEM, OuterAddressText.ignored(change.key(), ignored.get(change.key())));
             }
         }
     }
@@ -112,7 +114,7 @@ final class AddressChanges {
                             ns, nodes, clusterStatus.leaderFirst(), node -> node.replaceAddress(request))
                     .value();
             if (!reply.getProblem().isEmpty()) {
-                ns.note(reply.getProblem());
+                ns.report(new CliFailure(FailureKind.PROBLEM, reply.getProblem()));
                 return reply.getFormerIsLive() ? FORMER_IS_LIVE : 1;
             }
             List<String> warnings = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
@@ -40,6 +41,8 @@ final class AddressFile {
     private static final Pattern WORD = Pattern.compile("[^\\h\\v\\x{feff}]+");
 
     private static final Pattern LISTED_ID = Pattern.compile("-?\\d+|" + AddressListCommand.ABSENT);
+    private static final Pattern LISTED_ROW = Pattern.compile("(\\S.{0,4096}?) {2,}+(?:" + LISTED_ID
+            + ") {2,}+(\\S++) {2,}+(" + AddressListCommand.NONE + ".*|\\S++) *+");
 
     private final String name;
     private final FileText text;
@@ -84,7 +87,8 @@ final class AddressFile {
 
     private void addLines(Iterator<String> lines) throws CliFailure {
         for (int number = 1; lines.hasNext(); number++) {
-            String content = COMMENT.matcher(lines.next()).replaceFirst("");
+            String line = lines.next();
+            String content = COMMENT.matcher(line).replaceFirst("");
             List<String> words = WORD.matcher(content)
                     .results()
                     .limit(AddressListCommand.COLUMNS.size() + 1L)
@@ -107,8 +111,18 @@ final class AddressFile {
             } else if (isListed && words.size() == 4 && !hasNoMapping) {
                 add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ");
             } else if (!hasNoMapping) {
-                addProblem(place.problem("expected " + FORM));
+                addRowWithOddName(line, place);
             }
+        }
+    }
+
+    /** A broker name in a row of {@code ns address list} may hold blanks, or what looks like a comment. */
+    private void addRowWithOddName(String line, InputPlace place) throws CliFailure {
+        Matcher row = LISTED_ROW.matcher(line);
+        if (!row.matches()) {
+            addProblem(place.problem("expected " + FORM));
+        } else if (!row.group(3).startsWith(AddressListCommand.NONE)) {
+            add(List.of(row.group(1), row.group(2), row.group(3)), place, "on line ");
         }
     }
 

@@ -2,14 +2,16 @@ package io.github.raftns.cli.command.address;
 
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.OuterPorts;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.ShellText;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,23 @@ import java.util.stream.Stream;
  * @param problems if there is any, nothing may be written
  */
 record AddressPlan(List<Change> changes, List<Problem> problems, List<String> warnings) {
-    record Wanted(OuterAddressMapping mapping, InputPlace place) {}
+    record Wanted(OuterAddressMapping mapping, InputPlace place) {
+        /** Replaces a broker name in its printed form, which a file may have, by the name itself. */
+        Wanted resolvedIn(AddressTable present) {
+            String typed = mapping.broker().value();
+            if (!Printable.hasEscape(typed)) {
+                return this;
+            }
+            List<String> known = Stream.concat(
+                            names(present.brokers().stream()).stream(),
+                            present.stored().keySet().stream()
+                                    .map(key ->
+                                            OuterAddressMapping.Key.split(key).broker()))
+                    .toList();
+            BrokerName name = new BrokerName(Printable.resolve(typed, known).orElse(typed));
+            return new Wanted(new OuterAddressMapping(name, mapping.registered(), mapping.outer()), place);
+        }
+    }
 
     /** @param outer empty if the mapping is removed */
     record Change(String key, Optional<String> former, Optional<String> outer) {}
@@ -39,7 +57,9 @@ record AddressPlan(List<Change> changes, List<Problem> problems, List<String> wa
      *     outer port
      * @param prune whether all other mappings are removed
      */
-    static AddressPlan toSet(AddressTable present, List<Wanted> wanted, boolean force, boolean prune) {
+    static AddressPlan toSet(AddressTable present, List<Wanted> typed, boolean force, boolean prune) {
+        List<Wanted> wanted =
+                typed.stream().map(each -> each.resolvedIn(present)).toList();
         SortedMap<String, String> next = new TreeMap<>(prune ? Map.of() : present.stored());
         wanted.forEach(
                 each -> next.put(each.mapping().key(), each.mapping().outer().toString()));
@@ -76,8 +96,10 @@ record AddressPlan(List<Change> changes, List<Problem> problems, List<String> wa
     static AddressPlan toRemove(AddressTable present, BrokerName broker, BrokerAddress registered) throws CliFailure {
         String key = OuterAddressMapping.key(broker, registered);
         if (!present.stored().containsKey(key)) {
-            throw new CliFailure(broker + " at " + registered
-                    + " has no outer address; give the registered address as 'ns address list' shows it");
+            throw new CliFailure(
+                    FailureKind.NOT_FOUND,
+                    broker + " at " + registered
+                            + " has no outer address; give the registered address as 'ns address list' shows it");
         }
         OuterAddresses stored = present.addresses();
         OuterAddresses result = stored.with(Map.of(), Set.of(key));
@@ -126,8 +148,8 @@ record AddressPlan(List<Change> changes, List<Problem> problems, List<String> wa
                 present.brokers().stream().filter(broker -> broker.address().equals(mapping.registered())));
         return Optional.of("there is no broker name '" + mapping.broker() + "'" + advice
                 + (atAddress.isEmpty()
-                        ? Suggestions.question(mapping.broker().value(), names(present.brokers().stream()))
-                        : Suggestions.question(atAddress)));
+                        ? NearNames.question(mapping.broker().value(), names(present.brokers().stream()))
+                        : NearNames.question(atAddress)));
     }
 
     private static List<String> names(Stream<BrokerIdentity> brokers) {

@@ -35,10 +35,14 @@ final class AddressWriter {
     private void writeAll(List<AddressPlan.Change> part) throws CliFailure {
         InFlight.ask(part, WRITES_AT_ONCE, this::send, (_, fault) -> count(fault));
         if (failure.isPresent()) {
-            throw new CliFailure((done == 0
-                            ? ""
-                            : done + " of " + changes.size() + " changes are made, and a second run makes the rest: ")
-                    + NodeFailure.describe(failure.get()));
+            CliFailure failed = NodeFailure.ofClient(failure.get());
+            throw new CliFailure(
+                    failed.kind(),
+                    (done == 0
+                                    ? ""
+                                    : done + " of " + changes.size()
+                                            + " changes are made, and a second run makes the rest: ")
+                            + failed.getMessage());
         }
     }
 

@@ -74,7 +74,7 @@ final class BacklogPrinter {
                             ns.print((advice.equals(kind.advice) ? kind.toString() : named) + ": " + advice + ".");
                         }
                     });
-            ns.print("To accept the loss of a kind, add --ignore KIND.");
+            ns.print("To accept the loss of a kind, add --ignore <KIND>.");
         }
     }
 

@@ -9,12 +9,13 @@ import io.github.raftns.cli.command.LossReport;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.inspect.BrokerFilters;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
@@ -142,11 +143,15 @@ public final class BrokersCommand implements Callable<Integer> {
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
             brokers.getGroupsList().forEach(group -> known.add(group.getName()));
-            throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
+            throw new CliFailure(
+                    FailureKind.NOT_FOUND,
+                    "there is no broker name '" + name + "'" + NearNames.question(name.value(), known));
         }
         if (details.isUnregistered()) {
-            throw new CliFailure("no broker of '" + name + "' is registered; "
-                    + (details.exists() ? "for its replicas, run: ns failover status" : "start the lost one"));
+            throw new CliFailure(
+                    FailureKind.PROBLEM,
+                    "no broker of '" + name + "' is registered; "
+                            + (details.exists() ? "for its replicas, run: ns failover status" : "start the lost one"));
         }
     }
 }

@@ -11,18 +11,19 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.topics.DrainWait;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Placement;
 import io.github.raftns.cli.topics.TopicsFailure;
+import io.github.raftns.rpc.inspect.OrderAdvice;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
@@ -138,7 +139,7 @@ public final class DrainCommand implements Callable<Integer> {
             ns.print("Each topic that " + broker + " takes messages for has another writable broker.");
         } else {
             topics.forEach(ns::print);
-            ns.note("a drain would fail the sends to these topics; to copy each first, run: " + copyCommand());
+            ns.note("a drain would fail the sends to these topics; " + howToCopy());
             noteSpecialCases(placement);
         }
         return topics.isEmpty() ? 0 : 1;
@@ -168,8 +169,10 @@ public final class DrainCommand implements Callable<Integer> {
         }
     }
 
-    private String copyCommand() {
-        return "ns topics spread" + TopicSpread.option("from", broker.value()) + " --to BROKER --topic TOPIC --apply";
+    /** The command lacks {@code --apply}, because {@code --topic} overrules the guard for ordered topics. */
+    private String howToCopy() {
+        return "a copy mends that, but moves the keys of an ordered topic, so see the plan for each: ns topics spread"
+                + TopicSpread.option("from", broker.value()) + " --to <BROKER> --topic <TOPIC>";
     }
 
     private record Drained(DrainReply reply, List<String> lastWritableTopics, Optional<Placement> placement) {}
@@ -194,15 +197,15 @@ public final class DrainCommand implements Callable<Integer> {
         List<String> topics = placement.map(this::lastWritable).orElse(List.of());
         if (!topics.isEmpty()) {
             ns.note("warning: a drain fails the sends to " + String.join(", ", topics) + ", because " + broker
-                    + " is their last writable broker; to copy each, run: " + copyCommand());
+                    + " is their last writable broker; " + howToCopy());
             noteSpecialCases(placement.orElseThrow());
         }
         unread.ifPresent(why -> ns.note("warning: topics may have lost their last writable broker, since the routes"
                 + " could not be read: " + why));
         for (String topic : reply.getOrderTopicsList()) {
             ns.note("warning: producers of " + topic + " still send to " + broker
-                    + ", because its order configuration names it; to stop them, run this without that name: "
-                    + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic) + " 'BROKER:QUEUES;...'");
+                    + ", because its order configuration names it; to stop them, leave that name out. "
+                    + OrderAdvice.howToChange(topic));
         }
         return new Drained(reply, topics, placement);
     }
@@ -218,7 +221,7 @@ public final class DrainCommand implements Callable<Integer> {
             printJson(drained, Optional.of(last));
             return printer.printEnd(last);
         } catch (TopicsFailure failed) {
-            throw new CliFailure(failed.getMessage() + ". It is unknown whether messages are left");
+            throw new CliFailure(failed.kind(), failed.getMessage() + ". It is unknown whether messages are left");
         }
     }
 
@@ -265,9 +268,12 @@ public final class DrainCommand implements Callable<Integer> {
             if (ns.json()) {
                 Json.print(ns.out(), reply);
             }
-            String question = Suggestions.question(reply.getNearNamesList());
-            throw new CliFailure("there is no broker name '" + broker + "'" + (question.isEmpty() ? "." : question)
-                    + " It may have left; to find out, run: ns events --broker " + ShellText.quoted(broker.value()));
+            String question = NearNames.question(reply.getNearNamesList());
+            throw new CliFailure(
+                    FailureKind.NOT_FOUND,
+                    "there is no broker name '" + broker + "'" + (question.isEmpty() ? "." : question)
+                            + " It may have left; to find out, run: ns events"
+                            + TopicSpread.option("broker", broker.value()));
         }
         return reply;
     }

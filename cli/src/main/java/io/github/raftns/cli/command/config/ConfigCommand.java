@@ -8,7 +8,6 @@ import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
@@ -16,6 +15,7 @@ import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.PropertiesBody;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.NearNames;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class ConfigCommand implements Callable<Integer> {
                     .findFirst()
                     .orElseThrow(() -> new CommandLine.TypeConversionException("'" + text
                             + "' is none of the settings that 'ns config' lists, and any other key is set in a node's file"
-                            + Suggestions.question(text, keys)));
+                            + NearNames.question(text, keys)));
         }
     }
 

@@ -6,12 +6,13 @@ import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -53,7 +54,7 @@ final class FailoverCaller {
                 .setKind(FailoverRequest.Kind.LIST_ALL)
                 .build()));
         if (reply.getCode() != ResponseCode.SUCCESS) {
-            throw new CliFailure(reply.getRemark());
+            throw new CliFailure(kindOf(reply, FailureKind.UNAVAILABLE), reply.getRemark());
         }
         return reply.getGroupsList();
     }
@@ -64,21 +65,35 @@ final class FailoverCaller {
                 .value();
         groups.addAll(reply.getGroupsList());
         if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
-            fail(reply.getRemark() + hintIfUnknown(request.getBroker(), reply));
+            String problem = reply.getRemark() + hintIfUnknown(request.getBroker(), reply);
+            fail(problem);
+            ns.setFailure(new CliFailure(kindOf(reply, FailureKind.UNCERTAIN), problem));
         } else if (!reply.getRemark().isEmpty()) {
             ns.note(reply.getRemark());
         }
         return reply;
     }
 
+    /** @param withoutLeader the same code stands for a cluster without a leader, and for a leader that was too slow */
+    private static FailureKind kindOf(FailoverReply refusal, FailureKind withoutLeader) {
+        if (refusal.getCode() == ControllerCode.NOT_LEADER) {
+            return withoutLeader;
+        }
+        return isUnknownGroup(refusal) ? FailureKind.NOT_FOUND : FailureKind.PROBLEM;
+    }
+
+    private static boolean isUnknownGroup(FailoverReply refusal) {
+        return refusal.getCode() == ControllerCode.BROKER_NEED_TO_BE_REGISTERED
+                || refusal.getCode() == ControllerCode.BROKER_METADATA_NOT_EXIST;
+    }
+
     /** Returns a hint to append if the request was refused because the group is unknown, and otherwise "". */
     private String hintIfUnknown(String name, FailoverReply refusal) {
-        if (refusal.getCode() != ControllerCode.BROKER_NEED_TO_BE_REGISTERED
-                && refusal.getCode() != ControllerCode.BROKER_METADATA_NOT_EXIST) {
+        if (!isUnknownGroup(refusal)) {
             return "";
         }
         try {
-            String question = Suggestions.question(
+            String question = NearNames.question(
                     name,
                     list().stream()
                             .map(FailoverStatus::getName)

@@ -8,8 +8,8 @@ import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
@@ -18,6 +18,7 @@ import io.github.raftns.client.api.Stamp;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import java.util.ArrayList;
@@ -56,12 +57,22 @@ public final class KvCommand {
         @Parameters(index = "1", paramLabel = "KEY", converter = KeyConverter.class, description = "The item's key.")
         private String key;
 
+        /** Replaces a key in its printed form by the key itself. */
+        void resolveKey(NameServer cluster) {
+            if (Printable.hasEscape(key)) {
+                key = Printable.resolve(
+                                key, cluster.kv(namespace.value()).value().keySet())
+                        .orElse(key);
+            }
+        }
+
         /** Returns the item's value, or fails with the keys that may have been meant. */
         String read(NameServer cluster) throws CliFailure {
+            resolveKey(cluster);
             Optional<String> value = cluster.kv(namespace.value(), key).value();
             if (value.isEmpty()) {
                 Set<String> keys = cluster.kv(namespace.value()).value().keySet();
-                throw new CliFailure("there is no " + this + Suggestions.question(key, keys));
+                throw new CliFailure(FailureKind.NOT_FOUND, "there is no " + this + NearNames.question(key, keys));
             }
             return value.get();
         }
@@ -97,7 +108,7 @@ public final class KvCommand {
     static final class KeyConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
-            return Converters.converted(text, key -> new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, key).key());
+            return Converters.name(text, key -> new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, key).key());
         }
     }
 
@@ -161,6 +172,7 @@ public final class KvCommand {
                         + " set a locale that matches the terminal, such as LC_ALL=C.UTF-8");
             }
             try (NameServerClient client = NameServerClient.start(kv.ns.clientOptions())) {
+                item.resolveKey(client.with(Freshness.linearizable()));
                 Stamp written = client.putKv(item.namespace.value(), item.key, value.text());
                 item.print(kv.ns, "put " + item, value.text(), Optional.of(written));
             }
@@ -236,7 +248,8 @@ public final class KvCommand {
                 List<String> others = new ArrayList<>(namespaces(ns).getNamesList());
                 others.remove(namespace.value());
                 throw new CliFailure(
-                        "namespace '" + namespace + "' has no items" + Suggestions.question(namespace.value(), others));
+                        FailureKind.NOT_FOUND,
+                        "namespace '" + namespace + "' has no items" + NearNames.question(namespace.value(), others));
             }
             return items;
         }

@@ -8,6 +8,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.SecurityOptions;
 import io.github.raftns.cli.command.Timeouts;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.auth.AdminToken;
 import io.github.raftns.rpc.model.HostPort;
@@ -56,6 +57,7 @@ final class AdminCaller implements AutoCloseable {
         AdminReply done() throws CliFailure {
             if (reply.getResult() != AdminResult.DONE) {
                 throw new CliFailure(
+                        FailureKind.PROBLEM,
                         reply.getMessage().isEmpty() ? node + " answers " + reply.getResult() : reply.getMessage());
             }
             return reply;
@@ -139,13 +141,13 @@ final class AdminCaller implements AutoCloseable {
                 }
                 state = round.failure();
                 if (!reached || round.unauthorized == round.failures.size()) {
-                    throw new CliFailure(state + (repeated ? advice(request) : ""));
+                    throw new CliFailure(kindOf(round, request, repeated), state + (repeated ? advice(request) : ""));
                 }
                 if (firstRound && !closesPorts(request)) {
                     ns.note(state + "; still trying"); // Otherwise a wrong port shows only at the deadline.
                 }
             }
-            pause(state + (repeated ? advice(request) : ""));
+            pause(kindOf(round, request, repeated), state + (repeated ? advice(request) : ""));
         }
     }
 
@@ -203,8 +205,12 @@ final class AdminCaller implements AutoCloseable {
 
     /** Waits before the next attempt, or fails with the given state if the deadline has passed. */
     void pause(String state) throws CliFailure {
+        pause(FailureKind.UNAVAILABLE, state);
+    }
+
+    private void pause(FailureKind kind, String state) throws CliFailure {
         if (nodes.nanoTime() - deadlineNanos >= 0) {
-            throw new CliFailure("not finished within " + Timeouts.text(wait) + " (--wait): " + state);
+            throw new CliFailure(kind, "not finished within " + Timeouts.text(wait) + " (--wait): " + state);
         }
         nodes.pause(BETWEEN_ATTEMPTS);
     }
@@ -240,11 +246,23 @@ final class AdminCaller implements AutoCloseable {
         return request.hasRemoveMember() || !request.getRecover().getConfirm().isEmpty();
     }
 
-    private static String advice(AdminRequest request) {
-        boolean readsOnly = request.hasListMembers()
+    private static FailureKind kindOf(Round last, AdminRequest request, boolean repeated) {
+        if (repeated && !readsOnly(request)) {
+            return FailureKind.UNCERTAIN;
+        }
+        return last.reply == null ? NodeFailure.kindOf(last.failures) : FailureKind.UNAVAILABLE;
+    }
+
+    private static boolean readsOnly(AdminRequest request) {
+        return request.hasListMembers()
                 || request.hasBeginBackup()
                 || (request.hasRecover() && request.getRecover().getConfirm().isEmpty());
-        return readsOnly ? "; the command can be repeated" : "; the command may still take effect and can be repeated";
+    }
+
+    private static String advice(AdminRequest request) {
+        return readsOnly(request)
+                ? "; the command can be repeated"
+                : "; the command may still take effect and can be repeated";
     }
 
     /** Tries each address once, until a node accepts the request. */

@@ -78,7 +78,7 @@ final class MemberAddCommand implements Callable<Integer> {
         ns.print(
                 isInPod
                         ? "Start its pod on an empty volume. With the Helm chart, which sets these, raise 'replicas' and upgrade."
-                        : "Put them in a file, set raft.dataDir to an empty directory, copy the other nodes' cluster.pem beside that file, and run 'mqnamesrv -c FILE' on its host.");
+                        : "Put them in a file, set raft.dataDir to an empty directory, copy the other nodes' cluster.pem beside that file, and run 'mqnamesrv -c <FILE>' on its host.");
         ns.print("Add " + member.remotingAddress()
                 + " to namesrvAddr of brokers and clients, which do not discover members.");
         if (!isInPod) {

@@ -85,6 +85,7 @@ public final class ProxyCommand implements Callable<Integer> {
             ns.print("proxy on " + joined(listen) + " for the cluster at " + cluster
                     + (answered ? "" : ", where nobody answers yet"));
         }
+        ns.out().flush();
     }
 
     /**

@@ -12,6 +12,7 @@ import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
 import io.github.raftns.cli.node.Answer;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.wire.ClientList;
@@ -20,6 +21,7 @@ import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.RouteEntry;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,7 +74,22 @@ public final class ExplainCommand implements Callable<Integer> {
             ns.note("the answer is from " + answer.address()
                     + ", which does not lead; refused registrations are known only to a leader");
         }
-        return explanation.getWritable() && explanation.getReadable() ? 0 : 1;
+        if (explanation.getWritable() && explanation.getReadable()) {
+            return 0;
+        }
+        ns.setFailure(new CliFailure(kindOf(explanation), explanation.getSummary()));
+        return 1;
+    }
+
+    /** A node without a leader cannot know whether a topic that it lacks exists. */
+    private static FailureKind kindOf(TopicExplanation unusable) {
+        if (unusable.getHasRoute()) {
+            return FailureKind.PROBLEM;
+        }
+        boolean lacksLeader = unusable.getFindingsList().stream()
+                .map(Finding::getCause)
+                .anyMatch(Set.of("no-leader", "provisional")::contains);
+        return lacksLeader ? FailureKind.UNAVAILABLE : FailureKind.NOT_FOUND;
     }
 
     /** Skips a node that gives no list, which only lowers the counts of applications. {@code ns clients} reports it. */

@@ -15,6 +15,7 @@ import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnection.MarkedRoute;
 import io.github.raftns.rpc.codec.BodyException;
@@ -98,8 +99,8 @@ public final class RouteCommand implements Callable<Integer> {
             }
         }
         MarkedRoute route = answer.value()
-                .orElseThrow(
-                        () -> new CliFailure("no topic '" + topic + "' (asked " + answer.address() + ")" + hint()));
+                .orElseThrow(() -> new CliFailure(
+                        FailureKind.NOT_FOUND, "no topic '" + topic + "' (asked " + answer.address() + ")" + hint()));
         if (ns.json()) {
             Json.print(ns.out(), route.body());
         } else {
@@ -154,7 +155,7 @@ public final class RouteCommand implements Callable<Integer> {
         if (groups.size() > 1) {
             ns.note("the nodes answer differently");
         } else if (groups.containsKey(Optional.empty())) {
-            ns.note("no topic '" + topic + "'" + hint());
+            ns.report(new CliFailure(FailureKind.NOT_FOUND, "no topic '" + topic + "'" + hint()));
         }
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
     }

@@ -162,10 +162,7 @@ final class CheckPrinter {
     /** Returns the suggested {@code spread} commands, which respect {@code --topic} and {@code --exclude}. */
     private List<String> commands() {
         return targets.entrySet().stream()
-                .map(copy -> TopicSpread.command(
-                                copy.getKey().source(), copy.getValue().get(0))
-                        + options(
-                                "to", copy.getValue().subList(1, copy.getValue().size()))
+                .map(copy -> TopicSpread.command(copy.getKey().source(), copy.getValue())
                         + (selection.named().isEmpty()
                                 ? ""
                                 : options("topic", copy.getKey().topics()))

@@ -6,25 +6,32 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.kv.KvCommand;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.UnorderedTopics;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code ns topics unordered}, which lists and changes the {@link UnorderedTopics}. */
 @Command(
@@ -44,6 +51,9 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
 
     @ParentCommand
     private TopicsCommand parent;
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = "--add",
@@ -75,6 +85,8 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
             SortedSet<String> patterns =
                     new TreeSet<>(cluster.kv(NAMESPACE).value().keySet());
             Optional<Set<TopicName>> topics = topics(ns, cluster);
+            added = asListed("--add", topics.map(Json::texts).orElse(List.of()));
+            removed = asListed("--remove", patterns);
             for (String pattern : removed) {
                 checkRemoval(pattern, patterns);
             }
@@ -94,6 +106,15 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
         return 0;
     }
 
+    /** Returns the patterns of an option, with known names in place of their printed form. Such a name is not split. */
+    private List<String> asListed(String option, Collection<String> known) {
+        return spec.findOption(option).originalStringValues().stream()
+                .flatMap(text ->
+                        Printable.resolve(text, known).map(Stream::of).orElseGet(() -> ListText.items(text).stream()))
+                .map(item -> Printable.resolve(item, known).orElse(item))
+                .toList();
+    }
+
     /** Returns empty if the cluster does not list its topics, as with {@code enableAllTopicList=false}. */
     private static Optional<Set<TopicName>> topics(NsContext ns, NameServer cluster) {
         try {
@@ -110,12 +131,15 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
             throw new CliFailure("nothing was changed, because '" + pattern + "' is both to be added and removed");
         }
         if (!patterns.contains(pattern)) {
-            throw new CliFailure("nothing was changed, because '" + pattern + "' is not in the list"
-                    + patterns.stream()
-                            .filter(other -> new UnorderedTopics(List.of(other)).includes(new TopicName(pattern)))
-                            .findFirst()
-                            .map(other -> "; the pattern '" + other + "' matches it")
-                            .orElseGet(() -> Suggestions.question(pattern, patterns)));
+            throw new CliFailure(
+                    FailureKind.NOT_FOUND,
+                    "nothing was changed, because '" + pattern + "' is not in the list"
+                            + patterns.stream()
+                                    .filter(other ->
+                                            new UnorderedTopics(List.of(other)).includes(new TopicName(pattern)))
+                                    .findFirst()
+                                    .map(other -> "; the pattern '" + other + "' matches it")
+                                    .orElseGet(() -> NearNames.question(pattern, patterns)));
         }
     }
 
@@ -124,7 +148,7 @@ final class TopicsUnorderedCommand implements Callable<Integer> {
         added.stream()
                 .filter(pattern -> matches(pattern, topics) == 0)
                 .forEach(pattern -> ns.note(
-                        "warning: '" + pattern + "' matches no topic yet" + Suggestions.question(pattern, names)));
+                        "warning: '" + pattern + "' matches no topic yet" + NearNames.question(pattern, names)));
     }
 
     private void warnOfStillMatched(NsContext ns, UnorderedTopics unordered) {

@@ -2,6 +2,7 @@ package io.github.raftns.cli.command.verify;
 
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
+import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
@@ -129,14 +130,17 @@ record DeepComparison(
         clusterStatus.leader().ifPresent(order::add);
         clusterStatus.present().stream().filter(node -> !order.contains(node)).forEach(order::add);
         List<String> refused = new ArrayList<>();
+        List<NodeFailure> failures = new ArrayList<>();
         for (ClusterStatus.Present node : order) {
             Answer<CompareReply> answer = nodes.ask(node.address(), NodeConnection::logComparisonEntry);
             if (answer.given()) {
                 return answer.value().getIndex();
             }
             refused.add(node.name() + ": " + answer.problem());
+            failures.add(NodeFailure.of(answer));
         }
-        throw new CliFailure("no marker could be written to the log: " + String.join("; ", refused));
+        throw new CliFailure(
+                NodeFailure.kindOf(failures), "no marker could be written to the log: " + String.join("; ", refused));
     }
 
     private static Map<ClusterStatus.Present, RecountReply> recount(

@@ -7,11 +7,13 @@ import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.FailoverGroup.Roles;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -99,8 +101,11 @@ final class AdoptionRules {
         }
         return refused(
                 ControllerCode.ELECT_MASTER_FAILED,
-                row.name() + " is not held; use \"ns failover elect\". If all replicas in sync are lost for good,"
-                        + " remove them with \"mqadmin cleanBrokerMetadata -b\" and repeat this command,"
+                row.name() + " is not held; use \""
+                        + ShellText.command("ns failover elect", row.name().value()) + " " + chosen
+                        + "\". If all replicas in sync are lost for good, remove them with \""
+                        + GroupHealth.cleanCommand(
+                                row.cluster().value(), row.name().value()) + " -b <REPLICAS>\" and repeat this command,"
                         + " which loses the messages that only they had");
     }
 

@@ -59,7 +59,7 @@ record UnknownName(String message, Optional<String> meant) {
         return known.stream()
                 .filter(name -> name.endsWith("." + typed) || name.endsWith("_" + typed))
                 .findFirst()
-                .or(() -> NearNames.of(typed, known.stream(), 1).stream().findFirst());
+                .or(() -> NearNames.ofTypo(typed, known));
     }
 
     /** Returns the suggestion to append to an "unknown key" message, or an empty string when there is none. */

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.rpc.model.ShellText;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -233,6 +234,6 @@ final class LifecycleRules {
     }
 
     private static String addCommand(NodeReport self) {
-        return "ns member add " + self.node();
+        return ShellText.command("ns member add", self.node().toString());
     }
 }

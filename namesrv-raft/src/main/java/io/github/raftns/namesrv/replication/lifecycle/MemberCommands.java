@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.AddMember;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
@@ -106,7 +107,9 @@ final class MemberCommands {
         if (row.role() != role) {
             return refused("node " + row.id() + " is a " + row.role() + " already; "
                     + (role == MemberRole.VOTER
-                            ? "use \"ns member promote\""
+                            ? "use \""
+                                    + ShellText.command(
+                                            "ns member promote", row.id().toString()) + "\""
                             : "remove it before adding it as a replica"));
         }
         return AdminReplies.now(

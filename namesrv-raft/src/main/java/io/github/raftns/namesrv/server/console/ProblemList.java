@@ -97,7 +97,8 @@ final class ProblemList {
                 new Subject("no-topics", name.value()),
                 new Text(
                         "It has no application topic, so it gets no messages.",
-                        "To copy those of its cluster, run: " + TopicSpread.command(source, name))));
+                        "To see the plan that copies those of its cluster, run: "
+                                + TopicSpread.command(source, name))));
         add(empty.keySet().stream().map(name -> new Problem("no-topics", name.value(), "", 0)));
         OuterAddressReport outer = new OuterAddressReport(view);
         add(outer.brokersWithoutMapping()

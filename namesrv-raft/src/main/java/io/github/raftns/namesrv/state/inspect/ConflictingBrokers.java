@@ -20,7 +20,7 @@ public record ConflictingBrokers(BrokerIdentity one, BrokerIdentity other) {
                         + other.cluster()
                         + ". Clients reach only one of them at a time, so either may hold unread messages.")
                 .setAdvice(
-                        "If both run, give one of them another brokerName or brokerId, and keep its store until consumers have read it. \"ns route TOPIC\" shows which one is routed. This report ends "
+                        "If both run, give one of them another brokerName or brokerId, and keep its store until consumers have read it. \"ns route <TOPIC>\" shows which one is routed. This report ends "
                                 + CURRENT_FOR.toSeconds() + " s after the last conflicting registration.")
                 .build();
     }

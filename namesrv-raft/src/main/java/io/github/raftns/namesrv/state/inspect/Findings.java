@@ -9,10 +9,9 @@ import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.inspect.GroupFinding;
-import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.inspect.OrderAdvice;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicConfig;
@@ -30,11 +29,13 @@ final class Findings {
     private final TopicFacts facts;
     private final TopicName topic;
     private final Optional<OrderConfiguration> order;
+    private final TopicAdvice topicAdvice;
 
     Findings(TopicFacts facts, Optional<OrderConfiguration> order) {
         this.order = order;
         this.facts = facts;
         this.topic = facts.topic;
+        this.topicAdvice = new TopicAdvice(facts);
     }
 
     /** @param failing the fenced masters that still get sends, although they do not count as writable */
@@ -123,7 +124,7 @@ final class Findings {
                 Origin.NONE,
                 "No broker has reported this topic"
                         + (facts.historyIsPartial ? ", as far back as the history of events goes." : "."),
-                "Check the spelling. To create it, run: " + createTopic());
+                "Check the spelling. " + topicAdvice.howToCreate());
     }
 
     /** @param names those that lost the topic in this event and lack it now */
@@ -137,8 +138,8 @@ final class Findings {
                         names,
                         event.origin(),
                         "The topic was dropped because " + name + " no longer reports it.",
-                        "If the broker has lost its topics.json, restore that file. Otherwise run: "
-                                + giveTopicTo(name));
+                        "If the broker has lost its topics.json, restore that file. "
+                                + topicAdvice.howToGiveTo(names, "Otherwise, if the topic belongs there"));
             default -> departed(event, name);
         };
     }
@@ -149,7 +150,7 @@ final class Findings {
         boolean back = group != null && !group.replicas().isEmpty();
         String advice;
         if (back) {
-            advice = "If the topic belongs there, run: " + giveTopicTo(name);
+            advice = topicAdvice.howToGiveTo(List.of(name), "If the topic belongs there");
         } else if (facts.failover.problemOf(name).isPresent()) {
             advice = "To see which of its replicas run, run: ns failover status";
         } else if (expired) {
@@ -178,7 +179,7 @@ final class Findings {
                 names,
                 origin,
                 "The topic was deleted from " + EventText.listed(names, names.size()) + ".",
-                "If that was a mistake, run: " + giveTopicTo(names.get(0)));
+                topicAdvice.howToGiveTo(names, "If that was a mistake"));
     }
 
     Finding missing(List<BrokerName> names) {
@@ -187,7 +188,7 @@ final class Findings {
                 names,
                 Origin.NONE,
                 "Other masters of the cluster have the topic, but not " + EventText.listed(names, names.size()) + ".",
-                "If it belongs there, run: " + giveTopicTo(names.get(0)));
+                topicAdvice.howToGiveTo(names, "If it belongs there"));
     }
 
     /** Describes a broker name that has no live replica, and no master in the route. */
@@ -236,10 +237,7 @@ final class Findings {
                 && facts.view.orderMark(topic).isEmpty()
                 && facts.view.topic(name, topic).mapping() == null
                 && facts.view.brokersOf(topic).size() > 1;
-        return wouldMove
-                ? " If the topic's messages need no order, let its sends move to other brokers: ns topics"
-                        + " unordered --add=" + ShellText.quoted(topic.value())
-                : "";
+        return wouldMove ? topicAdvice.howToLetSendsMove() : "";
     }
 
     /** @param master null unless it is fenced */
@@ -353,8 +351,7 @@ final class Findings {
     }
 
     private String changeOrder() {
-        return "Changing the order configuration moves keys to other queues. To do so, run: "
-                + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic.value()) + " 'BROKER:QUEUES;...'";
+        return OrderAdvice.howToChange(topic.value());
     }
 
     Finding readOnly(GroupView group, TopicConfig reported) {
@@ -363,11 +360,7 @@ final class Findings {
                 List.of(group.name()),
                 Origin.NONE,
                 reports(group, reported, reported.writeQueues() + " write queues") + effectOnProducers(group),
-                facts.missing
-                        .spreadCommand(topic, group.name())
-                        .filter(command -> TopicSpread.isUnfinished(reported.permission(), reported.systemFlags()))
-                        .map(command -> "This copy is unfinished. Unless that command still runs, repeat: " + command)
-                        .orElseGet(this::changeTopic));
+                topicAdvice.howToOpen(group.name(), reported));
     }
 
     Finding notReadable(GroupView group, TopicConfig reported) {
@@ -377,7 +370,7 @@ final class Findings {
                 Origin.NONE,
                 reports(group, reported, reported.readQueues() + " read queues")
                         + ", so consumers do not read from it.",
-                changeTopic());
+                topicAdvice.howToOpen(group.name(), reported));
     }
 
     private static String reports(GroupView group, TopicConfig reported, String queues) {
@@ -403,26 +396,6 @@ final class Findings {
                 "Broker name " + name + " reports something of this topic that cannot be stored: " + skipped.reason()
                         + ".",
                 "Correct the topic on the broker, or delete it there.");
-    }
-
-    /** Prefers {@code ns topics spread}, since {@code updateTopic} can make a topic's consumers skip messages. */
-    private String giveTopicTo(BrokerName name) {
-        return facts.missing.spreadCommand(topic, name).orElseGet(this::createTopic);
-    }
-
-    /** The command names the cluster if there is only one. */
-    private String createTopic() {
-        List<ClusterName> clusters = facts.view.groups().stream()
-                .map(group -> group.row().cluster())
-                .distinct()
-                .toList();
-        String cluster = clusters.size() == 1 ? ShellText.quoted(clusters.get(0).value()) : "CLUSTER";
-        return "mqadmin updateTopic -c " + cluster + " -t " + ShellText.quoted(topic.value());
-    }
-
-    private String changeTopic() {
-        return "Check brokerPermission on the broker, and run: mqadmin updateTopic -b BROKER_ADDRESS -t "
-                + ShellText.quoted(topic.value()) + " -p 6 -r QUEUES -w QUEUES";
     }
 
     private static Finding finding(String cause, List<BrokerName> names, Origin origin, String detail, String advice) {

@@ -58,14 +58,14 @@ public final class MissingTopics {
                 .map(GroupView::name);
     }
 
-    /** Returns the command that copies the topic to a broker name, unless no master of its cluster has it. */
-    Optional<String> spreadCommand(TopicName topic, BrokerName target) {
+    /** Returns a master from which the topic can be copied to a broker name, unless none of its cluster has it. */
+    Optional<BrokerName> sourceFor(TopicName topic, BrokerName target) {
         GroupView group = view.group(target);
         return sources(topic)
                 .filter(source -> group == null
                         || source.row().cluster().equals(group.row().cluster()))
                 .findFirst()
-                .map(source -> TopicSpread.command(source.name(), target) + TopicSpread.option("topic", topic.value()));
+                .map(GroupView::name);
     }
 
     /** Returns the masters that the topic can be copied from, the writable ones first. A static topic has none. */
