@@ -18,10 +18,12 @@ import io.github.raftns.cli.command.manage.MemberCommand;
 import io.github.raftns.cli.command.manage.RecoverCommand;
 import io.github.raftns.cli.command.manage.UpgradeCommand;
 import io.github.raftns.cli.command.proxy.ProxyCommand;
+import io.github.raftns.cli.command.restart.CanRestartCommand;
 import io.github.raftns.cli.command.routes.ExplainCommand;
 import io.github.raftns.cli.command.routes.RouteCommand;
 import io.github.raftns.cli.command.routes.WatchCommand;
 import io.github.raftns.cli.command.status.ClientsCommand;
+import io.github.raftns.cli.command.status.LookupsCommand;
 import io.github.raftns.cli.command.status.StatusCommand;
 import io.github.raftns.cli.command.topics.TopicsCommand;
 import io.github.raftns.cli.command.verify.VerifyCommand;
@@ -41,14 +43,21 @@ enum CommandGroup {
             StatusCommand.class,
             ExplainCommand.class,
             EventsCommand.class,
-            ClientsCommand.class),
+            ClientsCommand.class,
+            LookupsCommand.class),
     LOOK(
             "To look at brokers and routes",
             BrokersCommand.class,
             TopicsCommand.class,
             RouteCommand.class,
             WatchCommand.class),
-    BROKERS("To manage brokers", DrainCommand.class, UndrainCommand.class, FailoverCommand.class, AddressCommand.class),
+    BROKERS(
+            "To manage brokers and hosts",
+            CanRestartCommand.class,
+            DrainCommand.class,
+            UndrainCommand.class,
+            FailoverCommand.class,
+            AddressCommand.class),
     SETTINGS("To read and change settings", ConfigCommand.class, KvCommand.class),
     NODES(
             "To manage the nodes",

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 final class FakeBroker implements AutoCloseable {
     private static final int CONSUMER_NOT_ONLINE = 206;
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     final String name;
@@ -58,6 +58,11 @@ final class FakeBroker implements AutoCloseable {
     volatile Runnable afterEachCount = () -> {};
 
     FakeBroker(String name) throws IOException {
+        this(name, InetAddress.getLoopbackAddress());
+    }
+
+    FakeBroker(String name, InetAddress host) throws IOException {
+        listener = new ServerSocket(0, 50, host);
         this.name = name;
         settings.put("brokerName", name);
         addTopic("SELF_TEST_TOPIC");
@@ -79,8 +84,12 @@ final class FakeBroker implements AutoCloseable {
 
     /** Returns its entry in a route. */
     String brokerData() {
-        return "{'brokerName':'%s','cluster':'ledger','zoneName':'%s','brokerAddrs':{0:'127.0.0.1:%d'}}"
-                .formatted(name, zone, listener.getLocalPort());
+        return "{'brokerName':'%s','cluster':'ledger','zoneName':'%s','brokerAddrs':{0:'%s'}}"
+                .formatted(name, zone, address());
+    }
+
+    String address() {
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     private void accept() {

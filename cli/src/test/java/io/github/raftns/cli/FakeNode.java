@@ -131,6 +131,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     volatile boolean broken;
     /** Its access policy refuses every request. */
     volatile boolean refusing;
+    /** Its access policy refuses this request. */
+    volatile int refusedCode;
 
     private volatile CompletableFuture<Void> exiting = CompletableFuture.completedFuture(null);
 
@@ -206,7 +208,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         if (silent) {
             return;
         }
-        if (refusing) {
+        if (refusing || call.header().code() == refusedCode) {
             call.reply(Response.error(ResponseCode.NO_PERMISSION, "the signature is wrong"));
             return;
         }

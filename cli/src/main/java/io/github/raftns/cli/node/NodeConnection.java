@@ -38,6 +38,8 @@ import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailedLookupList;
+import io.github.raftns.rpc.wire.FailedLookupQuery;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
@@ -152,6 +154,11 @@ public final class NodeConnection implements AutoCloseable {
     /** Lists who is connected to this node. */
     public ClientList clients(ClientQuery query) throws CallFailed {
         return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
+    }
+
+    /** Lists the topics that clients have recently asked this node for in vain. */
+    public FailedLookupList failedLookups(FailedLookupQuery query) throws CallFailed {
+        return ask(RequestCode.LIST_FAILED_LOOKUPS, body(query), timeout, FailedLookupList.parser());
     }
 
     /** Begins or ends the drain of a broker name. The request may be repeated at any node. */

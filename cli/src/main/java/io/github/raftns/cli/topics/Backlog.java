@@ -123,14 +123,14 @@ final class Backlog {
         IntPredicate isBeyondEnd = id -> offset(each, id) > queues.get(id).end();
         found.add(new Remainder(
                 kind, unread(each, isBeyondEnd.negate()), each.topic(), each.group(), advice(kind, each)));
-        found.add(
-                new Remainder(
-                        kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
-                        unread(each, isBeyondEnd),
-                        each.topic(),
-                        each.group(),
-                        "the group's offset is beyond a queue's end, so it may skip these; before it starts, run"
-                                + " 'mqadmin resetOffsetByTime -g <GROUP> -t <TOPIC> -s 0', after which it reads the" + " topic again on all brokers"));
+        found.add(new Remainder(
+                kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
+                unread(each, isBeyondEnd),
+                each.topic(),
+                each.group(),
+                "the group's offset is beyond a queue's end, so it may skip these; before it starts, run"
+                        + " 'mqadmin resetOffsetByTime -g <GROUP> -t <TOPIC> -s 0', after which it reads the"
+                        + " topic again on all brokers"));
     }
 
     private String advice(Kind kind, Subscription each) {

@@ -206,16 +206,31 @@ public final class Placement {
      * @param fenced the other broker names that take no sends, whatever the routes say
      */
     public List<TopicName> writableOnlyAt(BrokerName name, boolean withinZone, Collection<BrokerName> fenced) {
+        return lastWritableAt(name, withinZone, fenced).stream()
+                .filter(topic -> !isStatic(topic))
+                .toList();
+    }
+
+    /** Returns the same with the static topics, which a broker that stops takes with it like any other. */
+    public List<TopicName> lastWritableAt(BrokerName name, boolean withinZone, Collection<BrokerName> fenced) {
         Optional<String> zone = zoneOf(name).filter(any -> withinZone);
         return routes.keySet().stream()
-                .filter(topic -> (!isSystem(topic) || isSwitchedOnBySetting(topic))
-                        && !routes.get(topic).isStatic())
+                .filter(topic -> !isSystem(topic) || isSwitchedOnBySetting(topic))
                 .filter(topic -> routes.get(topic).writable().stream()
                         .filter(writable -> !fenced.contains(writable))
                         .filter(writable -> zone.isEmpty() || zoneOf(writable).equals(zone))
                         .toList()
                         .equals(List.of(name)))
                 .toList();
+    }
+
+    private boolean isStatic(TopicName topic) {
+        return routes.get(topic).isStatic();
+    }
+
+    /** Returns whether {@code ns topics spread} can copy this topic of the routes. */
+    public boolean canBeCopied(TopicName topic) {
+        return !isStatic(topic) && !isSystem(topic);
     }
 
     /** Returns the zone in lower case, since the NameServers ignore its case. */

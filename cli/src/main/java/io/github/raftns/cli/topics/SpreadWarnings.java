@@ -50,11 +50,10 @@ final class SpreadWarnings {
                 .toList();
         differing.stream()
                 .limit(GROUPS_DETAILED)
-                .forEach(
-                        group -> warnings.add(
-                                "group " + group + " keeps its own settings on " + target.name() + ": "
-                                        + difference(group)
-                                        + "; to change them, use mqadmin updateSubGroup, which resets each" + " setting that it is not given"));
+                .forEach(group -> warnings.add("group " + group + " keeps its own settings on " + target.name() + ": "
+                        + difference(group)
+                        + "; to change them, use mqadmin updateSubGroup, which resets each"
+                        + " setting that it is not given"));
         addListed(
                 "further groups keep their own settings on " + target.name(),
                 differing.stream().skip(GROUPS_DETAILED).toList());

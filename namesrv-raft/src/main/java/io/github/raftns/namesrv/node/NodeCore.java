@@ -38,6 +38,7 @@ import io.github.raftns.namesrv.request.session.IdleSessions;
 import io.github.raftns.namesrv.request.session.SessionLimits;
 import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.ConnectedClients;
+import io.github.raftns.namesrv.server.handler.FailedLookups;
 import io.github.raftns.namesrv.server.handler.HandlerDependencies;
 import io.github.raftns.namesrv.server.handler.HandlerWiring;
 import io.github.raftns.namesrv.server.handler.RequestRouter;
@@ -176,6 +177,7 @@ public final class NodeCore {
     private final Optional<ProvisionalRoutes> provisional;
     private final LostBrokers lostBrokers;
     private final TopicRemovals topicRemovals;
+    private final FailedLookups failedLookups;
     private final ConnectedClients clients = new ConnectedClients();
 
     private volatile boolean portsOpen;
@@ -201,6 +203,7 @@ public final class NodeCore {
 
         loopLag = new EventLoopLagMonitor(threads.eventLoops(), clock);
         pauses = new PauseDetector(clock);
+        failedLookups = new FailedLookups(threads.clock());
         lostBrokers = new LostBrokers(this::events, threads.wallClock()::millis);
         topicRemovals = new TopicRemovals(this::events, threads.wallClock()::millis);
         isolation = new IsolationMonitor(
@@ -454,6 +457,7 @@ public final class NodeCore {
                 proposals::nameConflicts,
                 lostBrokers,
                 topicRemovals,
+                failedLookups,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(config.bodies()),

@@ -311,6 +311,7 @@ class SecuredClusterIT {
                 Map.entry("/api/groups", Role.OPERATOR),
                 Map.entry("/api/unrouted", Role.OPERATOR),
                 Map.entry("/api/clients", Role.OPERATOR),
+                Map.entry("/api/lookups", Role.OPERATOR),
                 Map.entry("/api/events", Role.OPERATOR),
                 Map.entry("/api/explain?topic=t", Role.OPERATOR));
         for (Map.Entry<String, Role> route : needed.entrySet()) {

@@ -153,6 +153,7 @@ public final class RequestDecoder {
                     RequestCode.KV_NAMESPACES,
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_FAILED_LOOKUPS,
                     RequestCode.DRAIN_BROKER,
                     RequestCode.REPLACE_OUTER_ADDRESS,
                     RequestCode.OPERATE_FAILOVER,

@@ -23,6 +23,10 @@ public final class SystemTopics {
             Pattern.compile("(%RETRY%|%DLQ%|%LMQ%).*|TBW102|TRANS_CHECK_MAX_TIME_TOPIC");
     private static final Pattern USABLE = Pattern.compile("rmq_sys_.*|BenchmarkTest|SELF_TEST_TOPIC");
 
+    /** A client with a namespace may put that before any name. */
+    private static final Pattern RESERVED =
+            Pattern.compile("(?:[^%]++%)?(?:" + NEVER_COPIED + "|" + BOOKKEEPING + "|" + USABLE + ")");
+
     private final Set<String> ofBrokers = new HashSet<>();
     private final Set<String> ofReplies = new HashSet<>();
 
@@ -32,6 +36,11 @@ public final class SystemTopics {
             Collections.addAll(ofBrokers, name.value(), cluster.value());
             ofReplies.add(cluster + "_REPLY_TOPIC");
         });
+    }
+
+    /** Returns whether the name is one of RocketMQ's own, whatever the brokers and clusters are called. */
+    public static boolean isReserved(TopicName topic) {
+        return RESERVED.matcher(topic.value()).matches();
     }
 
     public boolean contains(TopicName topic) {

@@ -27,6 +27,7 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
             case RequestCode.WATCH -> WATCH_BYTES_MAX;
             case RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_FAILED_LOOKUPS,
                     RequestCode.DRAIN_BROKER,
                     RequestCode.REPLACE_OUTER_ADDRESS,
                     RequestCode.OPERATE_FAILOVER,

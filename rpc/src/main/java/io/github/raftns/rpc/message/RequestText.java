@@ -54,6 +54,7 @@ public final class RequestText {
             case RequestCode.LIST_EVENTS -> "list events";
             case RequestCode.DRAIN_BROKER -> "drain or undrain a broker";
             case RequestCode.LIST_CLIENTS -> "list clients";
+            case RequestCode.LIST_FAILED_LOOKUPS -> "list failed lookups";
             case RequestCode.REPLACE_OUTER_ADDRESS -> "move an outer address";
             case RequestCode.OPERATE_FAILOVER -> "list failover groups or elect a master";
             case RequestCode.ADMINISTER_FAILOVER -> "adopt or import a failover group";

@@ -11,6 +11,7 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
+import io.github.raftns.cli.command.status.LookupsCommand;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
@@ -21,6 +22,7 @@ import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.RouteEntry;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -57,18 +59,21 @@ public final class ExplainCommand implements Callable<Integer> {
         Answer<TopicExplanation> answer;
         TopicExplanation explanation;
         long now;
+        Optional<String> failedLookups;
         try (Nodes nodes = ns.connect()) {
             ns.signWithTokenIfPossible(nodes);
             ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
             answer = FirstAnswer.of(ns, nodes, clusterStatus.leaderFirst(), node -> node.explain(request));
             explanation = AvoidedBrokers.addTo(answer.value(), clientLists(nodes, clusterStatus));
             now = nodes.wallMillis();
+            failedLookups = LookupsCommand.hint(nodes, clusterStatus, request.getTopic());
         }
         if (ns.json()) {
             Json.print(ns.out(), explanation);
         } else {
             print(explanation, now);
         }
+        failedLookups.ifPresent(ns::note);
         AdminTokens.noteIfHidden(ns, explanation.getFindingsList().stream().map(Finding::getRequester));
         if (!explanation.getFromLeader()) {
             ns.note("the answer is from " + answer.address()

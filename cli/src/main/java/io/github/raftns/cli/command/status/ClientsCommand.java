@@ -4,11 +4,9 @@ import io.github.raftns.cli.command.AdminTokens;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterStatus;
 import io.github.raftns.cli.command.Json;
-import io.github.raftns.cli.command.NodeFailure;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import io.github.raftns.cli.node.Answer;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.wire.ClientGroup;
@@ -16,8 +14,6 @@ import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.ClientReport;
 import io.github.raftns.rpc.wire.MissingNode;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,22 +48,19 @@ public final class ClientsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliFailure {
         ClientReport report;
+        Optional<String> failedLookups;
         try (Nodes nodes = ns.connect()) {
             ns.signWithTokenIfPossible(nodes);
-            ClusterStatus clusterStatus = ClusterStatus.take(nodes, ns.addresses());
-            clusterStatus.requireAnswer();
-            Optional<String> mixed = clusterStatus.mixedClusters();
-            if (mixed.isPresent()) {
-                throw new CliFailure(mixed.get());
-            }
-            clusterStatus.nonMemberNotes().forEach(ns::note);
+            ClusterStatus clusterStatus = NodeLists.oneCluster(ns, nodes);
             report = collect(nodes, clusterStatus);
+            failedLookups = LookupsCommand.hint(nodes, clusterStatus, "");
         }
         if (ns.json()) {
             Json.print(ns.out(), report);
         } else {
             print(report.getClients());
         }
+        failedLookups.ifPresent(ns::note);
         AdminTokens.noteIfHidden(
                 ns, report.getClients().getGroupsList().stream().map(ClientGroup::getHost));
         for (MissingNode node : report.getMissingList()) {
@@ -79,30 +72,9 @@ public final class ClientsCommand implements Callable<Integer> {
 
     private ClientReport collect(Nodes nodes, ClusterStatus clusterStatus) throws CliFailure {
         ClientQuery query = ClientQuery.newBuilder().setSearch(search).build();
-        List<Answer<ClientList>> answers = nodes.askAll(clusterStatus.addresses(), node -> node.clients(query));
-        Map<String, ClientList> lists = new LinkedHashMap<>();
-        List<ClusterStatus.Absent> absent = new ArrayList<>(clusterStatus.absent());
-        for (int i = 0; i < answers.size(); i++) {
-            String id = clusterStatus.present().get(i).id();
-            Answer<ClientList> answer = answers.get(i);
-            if (answer.given()) {
-                lists.put(id, answer.value());
-            } else {
-                absent.add(new ClusterStatus.Absent(id, NodeFailure.of(answer)));
-            }
-        }
-        if (lists.isEmpty()) {
-            throw NodeFailure.ofRead(
-                    absent.stream().map(ClusterStatus.Absent::failure).toList());
-        }
-        List<MissingNode> missing = absent.stream()
-                .map(node -> MissingNode.newBuilder()
-                        .setNodeId(node.id())
-                        .setAddress(node.address())
-                        .setProblem(node.problem())
-                        .build())
-                .toList();
-        return ClientLists.merge(lists, missing, ClientLists.GROUPS_MAX);
+        NodeLists<ClientList> answers = NodeLists.ask(nodes, clusterStatus, node -> node.clients(query));
+        answers.requireAny();
+        return ClientLists.merge(answers.lists(), answers.missing(), ClientLists.GROUPS_MAX);
     }
 
     private static String warning(ClientGroup group) {

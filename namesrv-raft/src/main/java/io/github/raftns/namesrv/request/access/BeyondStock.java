@@ -20,6 +20,7 @@ final class BeyondStock {
             case RequestCode.NODE_STATUS,
                     RequestCode.LIST_CLIENTS,
                     RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_FAILED_LOOKUPS,
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.OPERATE_FAILOVER,
                     RequestCode.ADMINISTER_FAILOVER,

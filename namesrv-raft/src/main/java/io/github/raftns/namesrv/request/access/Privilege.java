@@ -78,6 +78,7 @@ public enum Privilege {
                     RequestCode.CLOSE_SESSION,
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_FAILED_LOOKUPS,
                     RequestCode.LIST_CLIENTS,
                     RequestCode.OPERATE_FAILOVER,
                     RequestCode.DRAIN_BROKER -> OPERATE;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.console;
 
+import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.state.cluster.Member;
@@ -36,22 +37,25 @@ final class ClusterClients {
     /** Returns the lists that {@link AvoidedBrokers} needs, of the members that give one. */
     static CompletionStage<Collection<ClientList>> brokerLists(MemberRequests members, Executor executor) {
         return members.askAll(RequestCode.LIST_CLIENTS, AvoidedBrokers.QUERY.toByteArray(), BROKER_LISTS_WAIT)
-                .thenApplyAsync(answers -> lists(answers, new ArrayList<>()).values(), executor);
+                .thenApplyAsync(
+                        answers -> lists(answers, ClientList.parser(), new ArrayList<>())
+                                .values(),
+                        executor);
     }
 
     private static Response response(Map<Member, CompletableFuture<Answer>> answers, int limit) {
         List<MissingNode> missing = new ArrayList<>();
-        Map<String, ClientList> lists = lists(answers, missing);
+        Map<String, ClientList> lists = lists(answers, ClientList.parser(), missing);
         return Response.json(ClientLists.merge(lists, missing, limit));
     }
 
     /** @param missing receives the members that return no list */
-    private static Map<String, ClientList> lists(
-            Map<Member, CompletableFuture<Answer>> answers, List<MissingNode> missing) {
-        Map<String, ClientList> lists = new LinkedHashMap<>();
+    static <T> Map<String, T> lists(
+            Map<Member, CompletableFuture<Answer>> answers, Parser<T> parser, List<MissingNode> missing) {
+        Map<String, T> lists = new LinkedHashMap<>();
         answers.forEach((member, answer) -> {
             try {
-                lists.put(member.id().value(), answer.join().parse(ClientList.parser()));
+                lists.put(member.id().value(), answer.join().parse(parser));
             } catch (CompletionException | RequestFailed failure) {
                 missing.add(MissingNode.newBuilder()
                         .setNodeId(member.id().value())

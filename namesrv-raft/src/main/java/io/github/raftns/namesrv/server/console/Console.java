@@ -133,6 +133,8 @@ public final class Console {
                 Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/groups", WORKER, console::groups).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
+                Route.get("/api/lookups", WORKER, console::lookups)
+                        .needing(Privilege.of(RequestCode.LIST_FAILED_LOOKUPS)),
                 local("/api/topics", console::topics),
                 local("/api/unrouted", console::unrouted).needing(Privilege.of(RequestCode.LIST_EVENTS)),
                 local("/api/kv", console::items),
@@ -242,6 +244,11 @@ public final class Console {
                 .setLimit(limit(request))
                 .build();
         return ClusterClients.get(runtime().members().onBehalfOf(request), query, request.executor());
+    }
+
+    private CompletionStage<Response> lookups(Request request) {
+        return ClusterLookups.get(
+                runtime().members().onBehalfOf(request), name(request, "search"), limit(request), request.executor());
     }
 
     private Response topics(Request request) {

@@ -7,6 +7,7 @@ import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -132,6 +133,10 @@ public final class MemberRequests {
                 .handle((reply, failure) -> {
                     if (failure == null && reply.isSuccess()) {
                         return new Answer(member, isLeader, reply.body());
+                    }
+                    if (failure == null && reply.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+                        throw RequestFailed.unavailable("node " + member.id() + " at " + member.remoting()
+                                + " runs an older release, which does not know this request");
                     }
                     String why = failure == null
                             ? "answers with code " + reply.code() + ": " + reply.remark()

@@ -57,6 +57,7 @@ public record HandlerDependencies(
         Supplier<List<ConflictingBrokers>> nameConflicts,
         LostBrokers lostBrokers,
         TopicRemovals topicRemovals,
+        FailedLookups failedLookups,
         WatchManager watches,
         DeletionGrace deletions,
         RegistrationBodyDecoder decoder,

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.state.inspect.ClientSearch;
 import io.github.raftns.namesrv.state.inspect.ConflictingBrokers;
 import io.github.raftns.namesrv.state.inspect.EventSearch;
+import io.github.raftns.namesrv.state.inspect.FailedLookupSearch;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
 import io.github.raftns.namesrv.state.inspect.Requesters;
 import io.github.raftns.namesrv.state.inspect.TopicExplainer;
@@ -24,6 +25,7 @@ import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailedLookupQuery;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
@@ -32,8 +34,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Handles {@code EXPLAIN_TOPIC}, {@code LIST_EVENTS} and {@code LIST_CLIENTS} from this node's own state. Called on
- * event loops; the replies are built on a worker, because they read the store or all connections.
+ * Handles {@code EXPLAIN_TOPIC}, {@code LIST_EVENTS}, {@code LIST_CLIENTS} and {@code LIST_FAILED_LOOKUPS} from this
+ * node's own state. Called on event loops; the replies are built on a worker, because they read the store, all
+ * connections or all topics.
  */
 final class InspectionHandler {
     private final Supplier<EventHistory> events;
@@ -44,6 +47,7 @@ final class InspectionHandler {
     private final LeadershipWatch leadership;
     private final IsolationMonitor isolation;
     private final ConnectedClients clients;
+    private final FailedLookups failedLookups;
     private final Optional<ProvisionalRoutes> provisional;
     private final WorkerReplies workerReplies;
 
@@ -56,6 +60,7 @@ final class InspectionHandler {
             LeadershipWatch leadership,
             IsolationMonitor isolation,
             ConnectedClients clients,
+            FailedLookups failedLookups,
             Optional<ProvisionalRoutes> provisional,
             WorkerReplies workerReplies) {
         this.provisional = provisional;
@@ -67,6 +72,7 @@ final class InspectionHandler {
         this.leadership = leadership;
         this.isolation = isolation;
         this.clients = clients;
+        this.failedLookups = failedLookups;
         this.workerReplies = workerReplies;
     }
 
@@ -121,6 +127,17 @@ final class InspectionHandler {
                 permit,
                 () -> EncodedBody.owning(
                         search.list(clients.profiles(), context.view()).toByteArray()));
+    }
+
+    void listFailedLookups(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        FailedLookupSearch search = new FailedLookupSearch(
+                FailedLookupQuery.parseFrom(request.body().buffer()),
+                context.access().showsCallers());
+        workerReplies.answer(context, permit, () -> {
+            RouteView served = provisional.map(ProvisionalRoutes::view).orElseGet(context::view);
+            return EncodedBody.owning(search.list(failedLookups.list(), served).toByteArray());
+        });
     }
 
     private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {

@@ -40,6 +40,7 @@ final class LookupRouteHandler {
     private final NodeMetrics metrics;
     private final HandlerLimits limits;
     private final MemberGroupHandler memberGroups;
+    private final FailedLookups failedLookups;
 
     LookupRouteHandler(
             IsolationMonitor isolation,
@@ -47,13 +48,15 @@ final class LookupRouteHandler {
             Timers timers,
             NodeMetrics metrics,
             HandlerLimits limits,
-            MemberGroupHandler memberGroups) {
+            MemberGroupHandler memberGroups,
+            FailedLookups failedLookups) {
         this.isolation = isolation;
         this.admission = admission;
         this.timers = timers;
         this.metrics = metrics;
         this.limits = limits;
         this.memberGroups = memberGroups;
+        this.failedLookups = failedLookups;
     }
 
     void handle(RequestContext context, LookupRouteRequest request) {
@@ -63,8 +66,7 @@ final class LookupRouteHandler {
         }
         Optional<Permit> permit = admission.waitingRead(context.retainedBytes());
         if (permit.isEmpty()) {
-            metrics.lookup(LookupResult.CLOSED);
-            context.closeInstead();
+            close(context, request);
             return;
         }
         metrics.lookup(LookupResult.HELD);
@@ -76,9 +78,14 @@ final class LookupRouteHandler {
         permit.close();
         context.refreshView();
         if (!tryAnswer(context, request)) {
-            metrics.lookup(LookupResult.CLOSED);
-            context.closeInstead();
+            close(context, request);
         }
+    }
+
+    private void close(RequestContext context, LookupRouteRequest request) {
+        metrics.lookup(LookupResult.CLOSED);
+        failedLookups.add(request.topic(), context.peer());
+        context.closeInstead();
     }
 
     /** Replies and returns true, unless the topic is unknown and saying so could make a producer create it. */
@@ -104,6 +111,7 @@ final class LookupRouteHandler {
             }
         } else {
             metrics.lookup(LookupResult.UNKNOWN_TOPIC);
+            failedLookups.add(request.topic(), context.peer());
             context.reply(FrameworkReplies.unknownTopic(request.topic().value()));
         }
         return true;

@@ -176,6 +176,7 @@ final class NativeHandler {
             case RequestCode.EXPLAIN_TOPIC -> inspection.explain(context, permit, request);
             case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
             case RequestCode.LIST_CLIENTS -> inspection.listClients(context, permit, request);
+            case RequestCode.LIST_FAILED_LOOKUPS -> inspection.listFailedLookups(context, permit, request);
             case RequestCode.DRAIN_BROKER -> {
                 permit.close(); // the write takes a permit of its own
                 drains.handle(context, request);

@@ -50,6 +50,7 @@ final class NativeLookups {
     private final AdmissionControl admission;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
+    private final FailedLookups failedLookups;
     private final WorkerReplies workerReplies;
 
     NativeLookups(
@@ -58,12 +59,14 @@ final class NativeLookups {
             AdmissionControl admission,
             MonotonicClock clock,
             NodeMetrics metrics,
+            FailedLookups failedLookups,
             WorkerReplies workerReplies) {
         this.isolation = isolation;
         this.eventLoopLag = eventLoopLag;
         this.admission = admission;
         this.clock = clock;
         this.metrics = metrics;
+        this.failedLookups = failedLookups;
         this.workerReplies = workerReplies;
     }
 
@@ -78,6 +81,7 @@ final class NativeLookups {
                 view.route(request.topic(), request.standardJson(), request.zone(), context.addresses());
         if (route.isEmpty()) {
             metrics.lookup(upToDate ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+            failedLookups.add(request.topic(), context.peer());
             context.reply(
                     upToDate
                             ? FrameworkReplies.unknownTopic(request.topic().value())
@@ -148,6 +152,7 @@ final class NativeLookups {
             if (route.isEmpty()) {
                 boolean certain = upToDate || topic.isEmpty();
                 metrics.lookup(certain ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+                topic.ifPresent(named -> failedLookups.add(named, context.peer()));
                 answers.add(certain ? ResponseCode.TOPIC_NOT_EXIST : ResponseCode.BEHIND, "");
                 continue;
             }

@@ -51,8 +51,9 @@ final class TopicAdvice {
                 .toList();
         String cluster =
                 clusters.size() == 1 ? ShellText.quoted(clusters.getFirst().value()) : "<CLUSTER>";
-        return "To create it on every master of the cluster, with -a only for attributes such as" + " +message.type=FIFO, run: "
-                + updateTopic("-c " + cluster) + " -r <QUEUES> -w <QUEUES> -a <ATTRIBUTES>";
+        return "To create it on every master of the cluster, with -a only for attributes such as"
+                + " +message.type=FIFO, run: " + updateTopic("-c " + cluster)
+                + " -r <QUEUES> -w <QUEUES> -a <ATTRIBUTES>";
     }
 
     /**
@@ -69,7 +70,8 @@ final class TopicAdvice {
         if (isOrdered()) {
             // No command is given, because --topic would overrule the guard of spread for ordered topics.
             return "The topic is ordered, so more queues would move its keys. " + condition
-                    + ", stop its producers and let its consumers catch up before you copy it, as" + " docs/operations/brokers.md describes.";
+                    + ", stop its producers and let its consumers catch up before you copy it, as"
+                    + " docs/operations/brokers.md describes.";
         }
         Optional<BrokerName> source = facts.missing.sourceFor(topic, names.getFirst());
         if (source.isPresent()) {
@@ -103,7 +105,8 @@ final class TopicAdvice {
                 && view.brokersOf(topic).size() > 1
                 && !(reported.permission().isWritable() && reported.writeQueues() > 0);
         return (movesKeys ? "The topic is ordered, so more writable queues would move its keys. " : "")
-                + "Check brokerPermission on the broker. This makes the topic readable and writable there, keeps" + " its attributes, and clears an order flag: "
+                + "Check brokerPermission on the broker. This makes the topic readable and writable there, keeps"
+                + " its attributes, and clears an order flag: "
                 + updateTopic("-b " + masterOf(name))
                 + " -r " + queues(reported.readQueues()) + " -w " + queues(reported.writeQueues())
                 + " -p " + (READ_AND_WRITE | (reported.permission().bits() & INHERIT))
@@ -114,8 +117,8 @@ final class TopicAdvice {
     /** Returns the advice to name the topic as unordered, or "" if its name might be read as a list or a pattern. */
     String howToLetSendsMove() {
         return hasValidName()
-                ? " If the topic's messages need no order, let its sends move to other brokers: ns topics" + " unordered --add="
-                        + ShellText.quoted(topic.value())
+                ? " If the topic's messages need no order, let its sends move to other brokers: ns topics"
+                        + " unordered --add=" + ShellText.quoted(topic.value())
                 : "";
     }
 

@@ -11,6 +11,8 @@ export const TEXTS = {
   Topics: "Topic",
   "Key-value": "键值配置",
   Clients: "客户端",
+  "Failed lookups": "失败的路由查询",
+  "Name or caller": "名称或调用方",
   Events: "事件",
   "For consumer lag and messages:": "查看消费堆积和消息：",
   Problems: "问题",
@@ -146,6 +148,20 @@ export const TEXTS = {
   Agent: "Agent",
   Nodes: "节点",
   "No client matches.": "没有匹配的客户端。",
+
+  // lookups.js
+  "Asked for": "查询的名称",
+  "Likely meant": "可能想查的 Topic",
+  Lookups: "查询次数",
+  Last: "最近一次",
+  Callers: "调用方",
+  "in {0}": "{0}内",
+  "and others": "及其他",
+  "The first {0} {0:name|names}": "前 {0} 个名称",
+  "{0} {0:name|names}": "共 {0} 个名称",
+  "Callers have asked for more names than the nodes keep, so rare ones are missing.":
+    "调用方查询的名称超出了节点保留的数量，因此查询次数少的名称未列出。",
+  "No failed lookup of the last hour matches.": "最近一小时内没有匹配的失败查询。",
 
   // events.js
   "The latest {0} {0:event|events}": "最近 {0} 条事件",

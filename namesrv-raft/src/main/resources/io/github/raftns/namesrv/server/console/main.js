@@ -11,6 +11,7 @@ import { failoverNotice, groupList } from "./groups.js";
 import { itemList } from "./items.js";
 import { phrase, switchLanguage, t, translatePage } from "./language.js";
 import { current, linkWith, withQuery } from "./location.js";
+import { lookupList } from "./lookups.js";
 import { clusterTiles, downBanner, memberTable } from "./members.js";
 import { chooseTopic, followLink, recordTyping } from "./navigation.js";
 import { problemList } from "./problems.js";
@@ -37,6 +38,7 @@ import {
 const REFRESH_MILLIS = 2000;
 const HISTORY_REFRESH_MILLIS = 15_000;
 const CLIENTS_REFRESH_MILLIS = 5000;
+const LOOKUPS_REFRESH_MILLIS = 10_000;
 const NODE_TIMEOUT_MILLIS = 5000;
 const TYPING_PAUSE_MILLIS = 150;
 
@@ -80,6 +82,7 @@ const feeds = {
     update(byId("client-tiles"), clientTiles(reply));
     return clientList(reply);
   }),
+  lookups: new Feed("lookup-list", lookupList),
   events: new Feed("event-list", eventList),
 };
 
@@ -141,6 +144,13 @@ const VIEWS = {
     feeds.clients.load(
       withQuery("api/clients", { search, limit }),
       (_, ageMillis) => ageMillis < CLIENTS_REFRESH_MILLIS,
+    );
+  },
+  lookups({ search, limit }) {
+    // Every node compares the names with all topics for this.
+    feeds.lookups.load(
+      withQuery("api/lookups", { search, limit }),
+      (_, ageMillis) => ageMillis < LOOKUPS_REFRESH_MILLIS,
     );
   },
   events({ broker, topic, limit }) {

@@ -29,8 +29,8 @@ class TopicAdviceTest {
         cluster.delete("orders");
 
         assertThat(advice("orders"))
-                .endsWith(
-                        ": mqadmin updateTopic -b b-0:10911 -t orders" + " -r <READ_QUEUES> -w <WRITE_QUEUES> -a <ATTRIBUTES>");
+                .endsWith(": mqadmin updateTopic -b b-0:10911 -t orders"
+                        + " -r <READ_QUEUES> -w <WRITE_QUEUES> -a <ATTRIBUTES>");
     }
 
     @Test
