@@ -4,11 +4,13 @@ import io.github.raftns.cli.command.address.AddressCommand;
 import io.github.raftns.cli.command.brokers.BrokersCommand;
 import io.github.raftns.cli.command.brokers.DrainCommand;
 import io.github.raftns.cli.command.brokers.UndrainCommand;
+import io.github.raftns.cli.command.compare.CheckTakeoverCommand;
 import io.github.raftns.cli.command.compare.CompareCommand;
 import io.github.raftns.cli.command.config.ConfigCommand;
 import io.github.raftns.cli.command.events.EventsCommand;
 import io.github.raftns.cli.command.failover.FailoverCommand;
 import io.github.raftns.cli.command.inspect.InspectCommand;
+import io.github.raftns.cli.command.kv.ExportKvCommand;
 import io.github.raftns.cli.command.kv.ImportKvCommand;
 import io.github.raftns.cli.command.kv.KvCommand;
 import io.github.raftns.cli.command.manage.BackupCommand;
@@ -67,7 +69,12 @@ enum CommandGroup {
             UpgradeCommand.class,
             VerifyCommand.class),
     RECOVER("To back up and recover", BackupCommand.class, InspectCommand.class, RecoverCommand.class),
-    MIGRATE("To migrate from RocketMQ's NameServers", ImportKvCommand.class, CompareCommand.class),
+    MIGRATE(
+            "To migrate from RocketMQ's NameServers",
+            CheckTakeoverCommand.class,
+            CompareCommand.class,
+            ImportKvCommand.class,
+            ExportKvCommand.class),
     OTHER("Other commands", ProxyCommand.class, CompletionCommand.class, HelpCommand.class, VersionCommand.class);
 
     private final String heading;

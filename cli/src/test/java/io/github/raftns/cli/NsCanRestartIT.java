@@ -134,7 +134,7 @@ class NsCanRestartIT {
     void aTopicNeedsAWritableBrokerThatStaysAndAnswers() throws IOException {
         holders.put("audit", List.of(a));
         assertThat(report(1, "127.0.2.4").at("/reasons/0/topics").toString()).isEqualTo("[\"audit\"]");
-        assertThat(ask(1, "127.0.2.4").out()).contains("topics spread --from a --to b --topic audit\n");
+        assertThat(ask(1, "127.0.2.4").out()).contains("topics spread --from a --to b\n");
         assertThat(ask(1, "127.0.2.4", "127.0.2.6").out())
                 .contains("no writable broker: audit, orders.", "no writable broker: orders.");
 

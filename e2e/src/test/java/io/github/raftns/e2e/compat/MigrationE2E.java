@@ -39,16 +39,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Follows {@code docs/operations/migration.md} step by step from a stock NameServer to raftns, with a producer whose
- * sends must never fail. The brokers of 5.5.0 and 4.9.7 keep running, and the one of 4.7.1 is restarted. The test also
- * undoes one step, by restarting the stopped stock NameServer.
+ * Follows the steps of {@code docs/operations/migration.md} that move from a stock NameServer to new hosts, with a
+ * producer whose sends must never fail. The brokers of 5.5.0 and 4.9.7 keep running, and the one of 4.7.1 is restarted.
+ * The test also undoes one step, by restarting the stopped stock NameServer.
  */
 @Tag(Group.COMPAT)
 @Timeout(570)
 final class MigrationE2E {
     private static final Path DOCUMENT =
             Path.of(System.getProperty("raftns.basedir"), "docs", "operations", "migration.md");
-    private static final String STEP = "## Step ";
+    private static final String STEP = "### Step ";
 
     private static final String TOPIC = "Orders";
     /** Some seconds' worth: its producer has asked for routes meanwhile. */

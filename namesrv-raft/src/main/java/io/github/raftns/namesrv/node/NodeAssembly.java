@@ -26,6 +26,7 @@ import io.github.raftns.namesrv.request.health.Watchdog;
 import io.github.raftns.namesrv.server.addresses.AddressList;
 import io.github.raftns.namesrv.server.addresses.StatusProbe;
 import io.github.raftns.namesrv.server.handler.Administration;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
@@ -162,6 +163,7 @@ final class NodeAssembly {
 
     final StorageWatch storage;
     final DiskState disk;
+    final TakeoverStart takeover = new TakeoverStart();
 
     /** @param disk an intact directory */
     NodeAssembly(NodeContext context, DiskState disk) {
@@ -297,11 +299,12 @@ final class NodeAssembly {
     }
 
     /** Listens on {@code address} with a new set of request handlers, which count in {@code requestMetrics}. */
-    RpcServer bindServer(InetSocketAddress address, NodeMetrics requestMetrics, AccessControl access)
+    RpcServer bindServer(
+            InetSocketAddress address, NodeMetrics requestMetrics, AccessControl access, RequestRelay relay)
             throws IOException {
         return RpcServer.bind(
                 address,
-                core.remotingRouter(administration(access), requestMetrics),
+                core.remotingRouter(administration(access), requestMetrics, relay),
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
@@ -384,6 +387,7 @@ final class NodeAssembly {
         if (core.hasProvisionalRoutes()) {
             troubles.add(ProvisionalRoutes.TROUBLE);
         }
+        takeover.trouble().ifPresent(troubles::add);
         config.missingController().ifPresent(troubles::add);
         config.errors().all().forEach(error -> troubles.add("configuration error: " + error));
         Health health = watchdog.health();

@@ -41,6 +41,7 @@ import io.github.raftns.namesrv.server.handler.ConnectedClients;
 import io.github.raftns.namesrv.server.handler.FailedLookups;
 import io.github.raftns.namesrv.server.handler.HandlerDependencies;
 import io.github.raftns.namesrv.server.handler.HandlerWiring;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
@@ -353,13 +354,16 @@ public final class NodeCore {
     }
 
     /** Returns a new set of handlers for the remoting port, which count their requests in {@code requestMetrics}. */
-    public RequestRouter remotingRouter(Administration administration, NodeMetrics requestMetrics) {
+    public RequestRouter remotingRouter(Administration administration, NodeMetrics requestMetrics, RequestRelay relay) {
         AdmissionLimits limits = config.node().outerPort() == 0
                 ? config.admission()
                 : config.admission().withoutOuterShare();
         AdmissionControl admission = new AdmissionControl(limits, requestMetrics);
         return HandlerWiring.createRouter(
-                dependencies(administration, admission, threads.workers(), requestMetrics), config.handlers(), clients);
+                dependencies(administration, admission, threads.workers(), requestMetrics),
+                config.handlers(),
+                clients,
+                relay);
     }
 
     /** The outer port has its own handlers and workers, and its own share of the limits on the requests in flight. */

@@ -114,6 +114,7 @@ final class NodeRuntime implements RaftRuntime {
         parts.space.check(); // a node that is short of disk space reports it from the start
         parts.registerHealthChecks();
         startPeriodicTasks();
+        toClose.push(parts.takeover::close);
         toClose.push(startup.start()::cancel);
         toClose.push(parts.diskTime.every(SPACE_CHECK_INTERVAL, parts.space::check)::cancel);
         toClose.push(parts.diskTime.every(StorageWatch.INTERVAL, parts.storage::check)::cancel);

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.namesrv.request.health.NodeCondition;
 import io.github.raftns.namesrv.server.http.HttpSecurity;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.SystemTime;
@@ -151,6 +152,12 @@ final class NodeSecurity {
 
     ClientSecurity towardsBrokers() {
         return ClientSecurity.of(config.brokerTls() ? remoting : ServerTls.disabled(), access.brokerSigner());
+    }
+
+    /** Returns the ways to reach a stock NameServer, which may enforce TLS and checks no signature. */
+    List<ClientSecurity> towardsStock() {
+        ClientSecurity tls = ClientSecurity.of(remoting, RequestSigner.NONE);
+        return remoting.mode() == TlsMode.ENFORCING ? List.of(tls) : List.of(ClientSecurity.NONE, tls);
     }
 
     HttpSecurity http() {

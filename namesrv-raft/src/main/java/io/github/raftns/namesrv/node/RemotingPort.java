@@ -88,7 +88,7 @@ final class RemotingPort {
             }
             InetSocketAddress address = new InetSocketAddress(
                     parts.config.bindAddress(), parts.config.self().remoting().port());
-            servers.put(Port.MAIN, parts.bindServer(address, parts.metrics, parts.security.access));
+            servers.put(Port.MAIN, parts.bindServer(address, parts.metrics, parts.security.access, parts.takeover));
             if (parts.config.failover().isOn()) {
                 servers.put(
                         Port.CONTROLLER,

@@ -6,8 +6,10 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,8 @@ import org.slf4j.LoggerFactory;
  *       than {@code raft.serveStaleFor}. The node then serves the state it has, unless its feature level is too
  *       low; see {@link StaleStart}.
  * </ul>
+ *
+ * <p>A node that takes a stock server's place first lets its {@link TakeoverStart} reach the remaining ones.
  *
  * <p>Thread-safe. The check for a stale start runs on the timer thread.
  */
@@ -71,20 +75,28 @@ final class StartupGate {
         Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
         port.opened().whenComplete((open, closed) -> staleCheck.cancel());
         Optional<StockKvFile> stockItems = parts.config.stockKvFile().map(StockKvFile::new);
+        Executor diskThread = task -> parts.diskTime.after(Duration.ZERO, task);
         CompletionStage<Void> upToDate = parts.memberState
                 .firstActive()
                 .thenCompose(active -> parts.replication.caughtUp())
                 .thenRun(() -> {
                     parts.memberState.markCaughtUp();
-                    stockItems.ifPresent(this::warnUnlessImported);
                     waitingFor.set("recording the contact with the leader");
                 })
                 // A node that has served must be able to serve its state again after a restart without a leader.
-                .thenRunAsync(
-                        () -> parts.leaderContactFile.write(parts.time.millis()),
-                        task -> parts.diskTime.after(Duration.ZERO, task));
+                .thenRunAsync(() -> parts.leaderContactFile.write(parts.time.millis()), diskThread)
+                .thenComposeAsync(recorded -> takeOver(stockItems), diskThread)
+                .thenRun(() -> stockItems.ifPresent(this::warnUnlessImported));
         port.openAfter(upToDate, "caught up with the leader");
         return staleCheck;
+    }
+
+    private CompletionStage<Void> takeOver(Optional<StockKvFile> stockItems) {
+        if (!parts.config.takeOverFrom().isEmpty()) {
+            waitingFor.set("asking the stock NameServers of raft.takeOverFrom");
+        }
+        return parts.takeover.start(
+                parts, stockItems.map(StockKvFile::namespaces).orElse(Set.of()));
     }
 
     /** Lifts the age limit under {@code follow-brokers}, and for a node that cannot write and so cannot catch up. */

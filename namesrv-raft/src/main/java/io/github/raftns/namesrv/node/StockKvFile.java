@@ -52,6 +52,10 @@ final class StockKvFile {
         }
     }
 
+    Set<String> namespaces() {
+        return keys.keySet();
+    }
+
     Optional<String> warning(Configuration cluster, HostPort node) {
         Map<String, Set<String>> stored = new HashMap<>();
         cluster.namespaces()

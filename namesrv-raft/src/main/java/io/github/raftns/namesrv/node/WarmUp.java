@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
@@ -81,8 +82,8 @@ final class WarmUp {
     private static void runFor(NodeAssembly parts) {
         long begun = parts.time.nanoTime();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer server =
-                parts.bindServer(anyPort, NodeMetrics.discarding(), parts.security.access.forWarmUp())) {
+        try (RpcServer server = parts.bindServer(
+                anyPort, NodeMetrics.discarding(), parts.security.access.forWarmUp(), RequestRelay.NONE)) {
             HostPort address = new HostPort(anyPort.getAddress().getHostAddress(), server.port());
             int answered = new WarmUp(parts.memberClient, address, parts.time, TIME_MAX)
                     .run(parts.views.view(), parts.metrics::lookupCount);

@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -318,7 +319,7 @@ public final class SimulatedNode {
                     }
                 });
         proposals = overrides.leaderApi(core.proposals(), proposer, views);
-        remotingPort = core.remotingRouter(NodeCores.openAdministration(), metrics);
+        remotingPort = core.remotingRouter(NodeCores.openAdministration(), metrics, RequestRelay.NONE);
         controllerPort = core.controllerRouter(NodeCores.openAdministration());
         core.start();
     }

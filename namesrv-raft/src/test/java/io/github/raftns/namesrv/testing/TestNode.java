@@ -26,6 +26,7 @@ import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.NodeCondition;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.handler.Administration;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.state.cluster.History;
@@ -180,7 +181,8 @@ public final class TestNode {
                         () -> condition,
                         (request, sender) -> admin.handle(request, sender),
                         audit),
-                metrics);
+                metrics,
+                RequestRelay.NONE);
     }
 
     /**

@@ -6,21 +6,16 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.model.BackupItems;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.model.MasterOrder;
-import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,8 +68,6 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
-        Set<KvNamespace> compared = new LinkedHashSet<>(List.of(KvNamespace.ORDER_TOPIC_CONFIG));
-        compared.addAll(namespaces);
         List<KvNamespace> tables;
         HostPort here;
         List<Difference> differences = new ArrayList<>();
@@ -84,8 +77,7 @@ public final class CompareCommand implements Callable<Integer> {
         try (Nodes nodes = ns.connect()) {
             Answer<NodeStatus> asked = FirstAnswer.of(ns, nodes, ns.addresses(), NodeConnection::status);
             here = asked.address();
-            compared.addAll(namespacesOf(nodes, here));
-            tables = List.copyOf(compared);
+            tables = Comparison.namespaces(nodes, here, namespaces);
             for (HostPort each : new LinkedHashSet<>(stock)) {
                 Answer<NodeConnection> theirs = nodes.open(each);
                 Answer<NodeConnection> ours = nodes.open(here);
@@ -120,10 +112,10 @@ public final class CompareCommand implements Callable<Integer> {
                                     topics,
                                     tables.stream().map(KvNamespace::value).toList(),
                                     switches),
-                            differences.stream().map(DifferenceJson::new),
+                            differences.stream().map(Difference.Json::new),
                             problems));
         } else {
-            print(differences);
+            Difference.print(differences, ns.out());
             ns.print(conclusion(differences.size(), problems) + ": " + summary);
             ns.print("A stock NameServer cannot list its key-value namespaces: name those that only it has"
                     + " with --namespace.");
@@ -145,15 +137,6 @@ public final class CompareCommand implements Callable<Integer> {
                 && Json.text(configuration.value()).lines().anyMatch(line -> line.startsWith(KEY_OF_OURS));
     }
 
-    /** Leaves out the unordered topics, which mean nothing to a stock server. */
-    private static List<KvNamespace> namespacesOf(Nodes nodes, HostPort here) throws CliFailure {
-        return nodes.kvNamespaces(here).stream()
-                .filter(namespace ->
-                        !namespace.equals(UnorderedTopics.NAMESPACE) && !namespace.equals(MasterOrder.NAMESPACE))
-                .filter(namespace -> !namespace.equals(BackupItems.NAMESPACE))
-                .toList();
-    }
-
     private static String conclusion(int differences, List<String> problems) {
         String count = differences + (differences == 1 ? " difference" : " differences");
         if (!problems.isEmpty()) {
@@ -168,45 +151,13 @@ public final class CompareCommand implements Callable<Integer> {
                 + ClusterSetting.ofStock().size() + " switches, compared with " + here;
     }
 
-    private void print(List<Difference> differences) {
-        if (differences.isEmpty()) {
-            return;
-        }
-        Table table = new Table("STOCK SERVER", "PART", "OF", "WHAT", "AT STOCK", "HERE", "NOTE");
-        for (Difference difference : differences) {
-            table.row(
-                    difference.stock(),
-                    difference.part(),
-                    difference.subject(),
-                    difference.field(),
-                    difference.atStock(),
-                    difference.here(),
-                    difference.note());
-        }
-        table.printTo(ns.out());
-    }
-
     private record Report(
             boolean equal,
             String node,
             List<String> stock,
             Compared compared,
-            Stream<DifferenceJson> differences,
+            Stream<Difference.Json> differences,
             List<String> problems) {}
 
     private record Compared(int brokerNames, int topics, List<String> namespaces, List<String> switches) {}
-
-    private record DifferenceJson(
-            String stock, String part, String of, String what, String atStock, String here, String note) {
-        DifferenceJson(Difference each) {
-            this(
-                    each.stock().toString(),
-                    each.part().toString(),
-                    each.subject(),
-                    each.field(),
-                    each.atStock(),
-                    each.here(),
-                    each.note());
-        }
-    }
 }

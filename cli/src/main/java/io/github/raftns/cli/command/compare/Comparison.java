@@ -1,14 +1,18 @@
 package io.github.raftns.cli.command.compare;
 
+import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.BackupItems;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.MasterOrder;
+import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
@@ -24,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds the differences between one stock NameServer and one node of the cluster. A change reaches the two at different
@@ -77,6 +82,17 @@ final class Comparison {
         this.stock = stock;
         this.here = here;
         this.queueOrder = new QueueOrderCheck(stock.address());
+    }
+
+    /** Returns the namespaces to compare: the named ones, and the node's without those that mean nothing to stock. */
+    static List<KvNamespace> namespaces(Nodes nodes, HostPort node, List<KvNamespace> named) throws CliFailure {
+        Stream<KvNamespace> ofNode = nodes.kvNamespaces(node).stream()
+                .filter(namespace -> !namespace.equals(UnorderedTopics.NAMESPACE)
+                        && !namespace.equals(MasterOrder.NAMESPACE)
+                        && !namespace.equals(BackupItems.NAMESPACE));
+        return Stream.concat(Stream.concat(Stream.of(KvNamespace.ORDER_TOPIC_CONFIG), named.stream()), ofNode)
+                .distinct()
+                .toList();
     }
 
     /** Returns a warning about a difference that {@link #run} has found and that no setting can remove. */

@@ -1,6 +1,8 @@
 package io.github.raftns.cli.command.compare;
 
+import io.github.raftns.cli.command.Table;
 import io.github.raftns.rpc.model.HostPort;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,38 @@ record Difference(HostPort stock, Part part, String subject, String field, Strin
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** Holds a difference as the JSON of a command shows it. */
+    record Json(String stock, String part, String of, String what, String atStock, String here, String note) {
+        Json(Difference each) {
+            this(
+                    each.stock().toString(),
+                    each.part().toString(),
+                    each.subject(),
+                    each.field(),
+                    each.atStock(),
+                    each.here(),
+                    each.note());
+        }
+    }
+
+    static void print(List<Difference> differences, PrintWriter out) {
+        if (differences.isEmpty()) {
+            return;
+        }
+        Table table = new Table("STOCK SERVER", "PART", "OF", "WHAT", "AT STOCK", "HERE", "NOTE");
+        for (Difference difference : differences) {
+            table.row(
+                    difference.stock(),
+                    difference.part(),
+                    difference.subject(),
+                    difference.field(),
+                    difference.atStock(),
+                    difference.here(),
+                    difference.note());
+        }
+        table.printTo(out);
     }
 
     Difference with(String other) {

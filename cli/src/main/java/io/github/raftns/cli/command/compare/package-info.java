@@ -1,2 +1,2 @@
-/** Implements {@code ns compare}. */
+/** Implements {@code ns compare} and {@code ns check-takeover}. */
 package io.github.raftns.cli.command.compare;

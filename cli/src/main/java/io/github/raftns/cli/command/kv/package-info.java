@@ -1,2 +1,2 @@
-/** Implements {@code ns kv} and {@code ns import-kv}. */
+/** Implements {@code ns kv}, {@code ns import-kv} and {@code ns export-kv}. */
 package io.github.raftns.cli.command.kv;

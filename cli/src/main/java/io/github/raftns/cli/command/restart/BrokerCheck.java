@@ -35,8 +35,6 @@ record BrokerCheck(
         BrokerConnector brokers,
         Progress progress,
         Commands commands) {
-    /** With more topics, the advised command plans to copy all that the target lacks. */
-    private static final int TOPICS_IN_COMMAND_MAX = 20;
 
     record Result(List<Reason> reasons, List<String> notes) {}
 
@@ -121,7 +119,7 @@ record BrokerCheck(
                                     .toList()) + ".",
                     commands.ns("brokers")));
         }
-        steps.add(copyStep(master, others, texts(topics.stream().filter(placement::canBeCopied))));
+        steps.add(copyStep(master, others, topics.stream().anyMatch(placement::canBeCopied)));
         steps.add(new Step(
                 "Or accept that their sends fail, and drain it. This ends the sends at once.",
                 commands.drain(name.value())));
@@ -135,7 +133,7 @@ record BrokerCheck(
                 steps));
     }
 
-    private Step copyStep(BrokerRow source, List<Other> others, List<String> copyable) {
+    private Step copyStep(BrokerRow source, List<Other> others, boolean canCopy) {
         Optional<String> target = others.stream()
                 .filter(other -> other.problem().isEmpty())
                 .map(Other::master)
@@ -143,16 +141,13 @@ record BrokerCheck(
                 .filter(row -> source.getZone().isBlank() || source.getZone().equalsIgnoreCase(row.getZone()))
                 .map(BrokerRow::getName)
                 .findFirst();
-        if (target.isEmpty() || copyable.isEmpty()) {
+        if (target.isEmpty() || !canCopy) {
             return new Step("Give them a writable broker on another host, as docs/operations/brokers.md describes.");
         }
         return new Step(
-                "Copy them to " + target.get() + ": read this plan, and then repeat it with --apply. A copy moves"
-                        + " keys, so leave ordered topics out.",
-                commands.spread(
-                        source.getName(),
-                        target.get(),
-                        copyable.size() > TOPICS_IN_COMMAND_MAX ? List.of() : copyable));
+                "Copy its topics to " + target.get() + ": read this plan, and then repeat it with --apply. A copy"
+                        + " moves keys, so the plan leaves ordered topics out.",
+                commands.spread(source.getName(), target.get()));
     }
 
     private static List<String> texts(Stream<TopicName> topics) {

@@ -53,8 +53,8 @@ record Commands(String nodeOptions, String brokerOptions) {
     }
 
     /** Returns the command that prints the plan, for all topics if none is given. */
-    String spread(String from, String to, List<String> topics) {
-        return ns("topics spread" + brokerOptions + TopicSpread.option("from", from) + TopicSpread.option("to", to)
-                + (topics.isEmpty() ? "" : TopicSpread.option("topic", String.join(",", topics))));
+    /** It names no topic, because {@code --topic} would overrule the guard for ordered topics. */
+    String spread(String from, String to) {
+        return ns("topics spread" + brokerOptions + TopicSpread.option("from", from) + TopicSpread.option("to", to));
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * Holds the mistakes that leave a node less safe than its configuration seems to say. A node with data starts despite
  * them, so that an upgrade does not end it, but logs them and fails {@code ns status}.
  *
- * @param mistypedKeys misspelt keys for security, bootstrap or restore, which stop a first start
+ * @param mistypedKeys misspelt keys for security, bootstrap, takeover or restore, which stop a first start
  * @param missingPeers also stops a first start
  * @param ignoredDemands TLS settings that have no effect, as in the stock server
  */

@@ -108,6 +108,7 @@ public final class ConfigReader {
         SocketConfig sockets = sockets();
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
         SecurityConfig security = SecurityConfig.read(values, tls, file);
+        List<HostPort> takeOverFrom = takeOverFrom();
         FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
         OuterPortConfig outer = OuterPortConfig.read(
                 values, bindAddress, List.of(listenPort, self.raft().port(), httpPort, failover.port()));
@@ -137,6 +138,7 @@ public final class ConfigReader {
                 liveness(),
                 failover,
                 outer,
+                takeOverFrom,
                 tls,
                 security,
                 log(dataDirectory),
@@ -281,7 +283,7 @@ public final class ConfigReader {
         return HomeDirectory.ofNameServer(inputs).resolve(HomeDirectory.DATA_PREFIX + nodeId);
     }
 
-    /** Sets the defaults of two stock keys that have no effect, because scripts look for them in the output. */
+    /** Sets the defaults of two stock keys, for which scripts also look in the output. */
     private void deriveStockPaths(Optional<Path> file) throws ConfigFault {
         if (values.optional(Settings.KV_CONFIG_PATH).isEmpty()) {
             values.derived(Settings.KV_CONFIG_PATH, stockHome.resolve("kvConfig.json"), "the home directory");
@@ -343,6 +345,21 @@ public final class ConfigReader {
                 restoreFrom,
                 restoreBrokers,
                 values.value(Settings.WITHOUT_QUORUM));
+    }
+
+    /** Brokers still list the stock controllers, so a node at one of their ports would elect masters beside them. */
+    private List<HostPort> takeOverFrom() throws ConfigFault {
+        Optional<List<HostPort>> stock = values.optional(Settings.TAKE_OVER_FROM);
+        if (stock.isPresent() && values.value(Settings.ENABLE_CONTROLLER)) {
+            throw values.fault(
+                    "a node with raft.takeOverFrom must not be a controller, since brokers would reach both kinds;"
+                            + " remove enableControllerInNamesrv and run the stock controller on its own, as"
+                            + " described in docs/operations/migration.md, or remove raft.takeOverFrom if the"
+                            + " takeover is over",
+                    Settings.TAKE_OVER_FROM,
+                    Settings.ENABLE_CONTROLLER);
+        }
+        return stock.orElse(List.of());
     }
 
     private Duration electionTimeout() throws ConfigFault {

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.model.ClusterSetting;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import java.util.UUID;
  * @param frameBytesMax the largest remoting frame
  * @param inflatedBytesMax the largest compressed registration body after decompression
  * @param tableBytesMax the quota on the replicated state while this node leads
+ * @param takeOverFrom the stock NameServers that answer for a first node until the brokers have registered with it
  * @param tls the TLS settings of the remoting port
  * @param log empty if the node logs to standard output
  * @param clusterSettings those that are set explicitly; they are the initial values of a new cluster
@@ -58,6 +60,7 @@ public record NodeConfig(
         LivenessConfig liveness,
         FailoverConfig failover,
         OuterPortConfig outer,
+        List<HostPort> takeOverFrom,
         TlsSettings tls,
         SecurityConfig security,
         Optional<LogConfig> log,

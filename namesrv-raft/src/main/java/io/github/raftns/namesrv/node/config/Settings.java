@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.ClusterSetting;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ListText;
 import io.github.raftns.rpc.tls.TlsMode;
 import java.nio.file.Path;
@@ -76,6 +77,12 @@ final class Settings {
     static final Setting<Path> RESTORE_FROM = add(Setting.path("raft.restoreFrom", "", "a file that ns backup wrote"));
     static final Setting<Boolean> RESTORE_BROKERS =
             add(Setting.of("raft.restoreBrokers", "true", Values.FLAG, Values::flag));
+    static final Setting<List<HostPort>> TAKE_OVER_FROM = add(Setting.of(
+                    "raft.takeOverFrom",
+                    "",
+                    "host:port of the stock NameServers, separated by semicolons",
+                    Values::nameServers)
+            .with(Setting.Syntax.SEMICOLON_LIST));
     static final Setting<Path> DATA_DIR = add(Setting.path("raft.dataDir", "", "a directory"));
     static final Setting<Integer> HTTP_PORT = add(Setting.of(
             "raft.httpPort", "", Values.OPTIONAL_PORT + "; default listenPort + 20000", Values::optionalPort));
@@ -159,8 +166,7 @@ final class Settings {
             text -> Values.between(1, 100, text)));
 
     // ---- stock keys without effect
-    static final Setting<String> KV_CONFIG_PATH =
-            noEffect("kvConfigPath", "", "key-value items are replicated and stored in raft.dataDir");
+    static final Setting<String> KV_CONFIG_PATH = add(Setting.of("kvConfigPath", "", Values.TEXT, text -> text));
     static final Setting<String> CONFIG_STORE_PATH =
             noEffect("configStorePath", "", "a node never writes a configuration file");
 

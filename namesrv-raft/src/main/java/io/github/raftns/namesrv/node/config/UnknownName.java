@@ -31,6 +31,7 @@ record UnknownName(String message, Optional<String> meant) {
                             Settings.CONFIG_BLACK_LIST,
                             Settings.PEERS,
                             Settings.BOOTSTRAP,
+                            Settings.TAKE_OVER_FROM,
                             Settings.RESTORE_FROM,
                             Settings.RESTORE_BROKERS),
                     TlsProperties.all().values().stream().filter(setting -> setting.scope() != Scope.NONE))

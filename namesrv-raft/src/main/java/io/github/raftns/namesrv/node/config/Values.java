@@ -200,6 +200,10 @@ final class Values {
         return items;
     }
 
+    static List<HostPort> nameServers(String text) {
+        return list(text).stream().map(HostPort::parseNameServer).distinct().toList();
+    }
+
     static List<String> hostNames(String text) {
         List<String> names = list(text);
         if (!names.stream().allMatch(name -> name.matches("[\\w.-]+"))) {

@@ -25,7 +25,7 @@ record Layout(Path root) {
     /** The file names that are ignored when deciding whether a directory is empty or belongs to another program. */
     private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
             + "|lost\\+found|set-aside|staging|backup-export.*|raftns-rocksdb.*|libnetty_.*"
-            + "|(admin-token|owner|promise|proven-paths)(\\..*)?"
+            + "|(admin-token|owner|promise|proven-paths|taken-over)(\\..*)?"
             + "|(identity\\.properties|leader-contact|damaged)\\.tmp"
             + "|(node_describe|node_metrics|thread_pool_metrics)\\.log.*");
 

@@ -69,8 +69,8 @@ public final class HandlerWiring {
 
     /** Returns a router with its own handlers and empty caches, which keeps its connections in the given list. */
     public static RequestRouter createRouter(
-            HandlerDependencies dependencies, HandlerLimits limits, ConnectedClients clients) {
-        return new HandlerWiring(dependencies, limits, clients, AddressView.REGISTERED).router(Optional.empty());
+            HandlerDependencies dependencies, HandlerLimits limits, ConnectedClients clients, RequestRelay relay) {
+        return new HandlerWiring(dependencies, limits, clients, AddressView.REGISTERED).router(Optional.empty(), relay);
     }
 
     /** Returns the router of the outer port. */
@@ -79,7 +79,8 @@ public final class HandlerWiring {
         OuterPortRules rules = new OuterPortRules(
                 node.administration().access(),
                 node.nodeInfo().self().remoting().port());
-        return new HandlerWiring(node, limits, clients, AddressView.OUTER).router(Optional.of(rules));
+        return new HandlerWiring(node, limits, clients, AddressView.OUTER)
+                .router(Optional.of(rules), RequestRelay.NONE);
     }
 
     /** Returns the handler of the controller port. */
@@ -94,7 +95,7 @@ public final class HandlerWiring {
                 new ConfigHandler(node.administration().configuration(), wiring.adminWrites));
     }
 
-    private RequestRouter router(Optional<OuterPortRules> outerPort) {
+    private RequestRouter router(Optional<OuterPortRules> outerPort, RequestRelay relay) {
         return new RequestRouter(
                 node.nodeInfo().history().id().toString(),
                 node.administration().access(),
@@ -107,6 +108,7 @@ public final class HandlerWiring {
                         .map(routes -> new ProvisionalRequests(
                                 routes, node.admission(), node.decoder(), node.addresses(), renewals)),
                 node.addresses().contacts(),
+                relay,
                 handlers());
     }
 

@@ -93,6 +93,7 @@ public final class RequestRouter implements RequestHandler {
     private final FreshReads reads;
     private final Optional<ProvisionalRequests> provisional;
     private final BrokerContacts contacts;
+    private final RequestRelay relay;
     private final Handlers handlers;
 
     RequestRouter(
@@ -105,6 +106,7 @@ public final class RequestRouter implements RequestHandler {
             FreshReads reads,
             Optional<ProvisionalRequests> provisional,
             BrokerContacts contacts,
+            RequestRelay relay,
             Handlers handlers) {
         this.provisional = provisional;
         this.clusterId = clusterId;
@@ -115,6 +117,7 @@ public final class RequestRouter implements RequestHandler {
         this.clients = clients;
         this.reads = reads;
         this.contacts = contacts;
+        this.relay = relay;
         this.handlers = handlers;
     }
 
@@ -141,6 +144,9 @@ public final class RequestRouter implements RequestHandler {
             clients.requestAllowed(call.peer(), call.header(), call.request());
         }
         RequestContext context = contextsFor(call).create(call, decision);
+        if (relay.answer(context, call)) {
+            return;
+        }
         BrokerSender broker = BrokerSender.of(call.request());
         if (broker != null) {
             contacts.requested(broker, call.peer().connectionId(), call.request() instanceof UnregisterBrokerRequest);

@@ -22,6 +22,7 @@ class ConfigErrorsTest {
         "raft.access-policy, raft.accessPolicy",
         "raft.tls.Mode, raft.tls.mode",
         "raft.boostrap, raft.bootstrap",
+        "raft.takeoverFrom, raft.takeOverFrom",
         "raft.restoreForm, raft.restoreFrom",
         "raft.peer, raft.peers",
         "tls.sever.mode, tls.server.mode"

@@ -51,6 +51,14 @@ class ConfigFileTest {
     }
 
     @Test
+    void aNodeThatTakesOverIsRefusedAsAController() throws Exception {
+        Path file = file(THREE_NODES + "raft.takeOverFrom=127.0.0.1:9876\nenableControllerInNamesrv=true\n");
+
+        assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
+                .hasMessageContaining("run the stock controller on its own");
+    }
+
+    @Test
     void aBindAddressWithAPortIsRefusedAndAnIpv6LiteralIsNot() throws Exception {
         for (String withPort : List.of("127.0.0.1:19877", "[::1]:19877")) {
             Path file = file(THREE_NODES + "raft.bindAddress=" + withPort + "\n");
@@ -164,7 +172,6 @@ class ConfigFileTest {
                         no effect: jRaftServerId=
                         no effect: jRaftSnapshotIntervalSecs=
                         no effect: jraftConfig=
-                        no effect: kvConfigPath=
                         no effect: mappedFileSize=
                         no effect: maxReconnectIntervalTimeSeconds=
                         no effect: metricGrpcExporterIntervalInMills=
@@ -200,6 +207,7 @@ class ConfigFileTest {
                         node: bindAddress=0.0.0.0
                         node: configBlackList=configBlackList;configStorePath;kvConfigPath
                         node: enableControllerInNamesrv=false
+                        node: kvConfigPath=
                         node: listenPort=9876
                         node: raft.accessPolicy=
                         node: raft.backupMaxAge=
@@ -239,6 +247,7 @@ class ConfigFileTest {
                         node: raft.snapshotInterval=30m
                         node: raft.stuckAfter=5s
                         node: raft.tableBytesMax=
+                        node: raft.takeOverFrom=
                         node: raft.tls.certPath=
                         node: raft.tls.keyPath=
                         node: raft.tls.mode=permissive
@@ -375,6 +384,7 @@ class ConfigFileTest {
                         "raft.logDir",
                         "raft.peers",
                         "raft.restoreFrom",
+                        "raft.takeOverFrom",
                         "raft.tls.certPath",
                         "raft.tls.keyPath",
                         "raft.tls.sharedName",

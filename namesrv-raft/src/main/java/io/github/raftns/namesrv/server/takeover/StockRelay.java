@@ -1,0 +1,137 @@
+package io.github.raftns.namesrv.server.takeover;
+
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.server.handler.RequestRelay;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.server.Call;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the node's incomplete routes from everybody during a takeover. Called on event loops.
+ *
+ * <ul>
+ *   <li>A read of a stock client or broker gets a stock server's answer.
+ *   <li>A native client that reads routes is told to try another server, since a stock server's answer has no index.
+ *   <li>A slave is told to register later while its master is missing here. It would otherwise be told that it has no
+ *       master, or that it now has the lowest id, and the stock servers answer it rightly meanwhile.
+ * </ul>
+ */
+final class StockRelay implements RequestRelay {
+    private static final Logger LOG = LoggerFactory.getLogger(StockRelay.class);
+
+    /** This is below the 3 s for which a stock client waits. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Response NOT_YET = Response.error(
+            ResponseCode.SYSTEM_BUSY,
+            "this node takes over from a stock NameServer, and not all brokers have registered with it yet");
+
+    private final StockServers servers;
+
+    StockRelay(StockServers servers) {
+        this.servers = servers;
+    }
+
+    @Override
+    public boolean answer(RequestContext context, Call call) {
+        int code = call.header().code();
+        if (call.request() instanceof RegisterBrokerRequest registration) {
+            return refuseIf(lacksLowestReplica(context.view(), registration.broker()), context);
+        }
+        if (call.header().extended()) {
+            return refuseIf(
+                    readsRoutes(code) || code == RequestCode.LOOKUP_TOPICS || code == RequestCode.WATCH, context);
+        }
+        boolean isRelayed = readsRoutes(code) || code == RequestCode.GET_KV || code == RequestCode.LIST_KV;
+        if (isRelayed) {
+            relay(context, call);
+        }
+        return isRelayed;
+    }
+
+    private static boolean readsRoutes(int code) {
+        return switch (code) {
+            case RequestCode.LOOKUP_ROUTE,
+                    RequestCode.CLUSTER_INFO,
+                    RequestCode.MEMBER_GROUP,
+                    RequestCode.ALL_TOPICS,
+                    RequestCode.CLUSTER_TOPICS,
+                    RequestCode.SYSTEM_TOPICS,
+                    RequestCode.UNIT_TOPICS,
+                    RequestCode.UNIT_SUBSCRIBED_TOPICS,
+                    RequestCode.UNIT_SUBSCRIBED_NOT_UNIT_TOPICS -> true;
+            default -> false;
+        };
+    }
+
+    private static boolean refuseIf(boolean refused, RequestContext context) {
+        if (refused) {
+            context.reply(NOT_YET);
+        }
+        return refused;
+    }
+
+    private boolean lacksLowestReplica(RouteView view, BrokerIdentity broker) {
+        return servers.answering().stream()
+                .flatMap(server -> server.groups().stream())
+                .filter(group -> group.name().equals(broker.name()))
+                .flatMap(group ->
+                        group.addresses().headMap(broker.id()).keySet().stream().limit(1))
+                .anyMatch(lowest -> view.replica(new BrokerKey(broker.name(), lowest)) == null);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage replies, whatever its result
+    private void relay(RequestContext context, Call call) {
+        OutgoingRequest request =
+                OutgoingRequest.of(call.header().code(), call.asSent().extFields());
+        context.releaseView();
+        if (call.request() instanceof LookupRouteRequest lookup) {
+            // On any error code a stock producer creates the topic on default brokers.
+            servers.ask(request, TIMEOUT)
+                    .whenComplete((reply, failure) -> Optional.ofNullable(reply)
+                            .flatMap(given -> routeReply(given, lookup))
+                            .ifPresentOrElse(context::reply, context::closeInstead));
+        } else {
+            servers.ask(request, TIMEOUT)
+                    .whenComplete((reply, failure) ->
+                            context.reply(failure == null ? response(reply, reply.body()) : NOT_YET));
+        }
+    }
+
+    /** Returns nothing unless the reply is a route or "no such topic". This node's requests get standard JSON. */
+    private static Optional<Response> routeReply(IncomingResponse reply, LookupRouteRequest lookup) {
+        if (reply.code() == ResponseCode.TOPIC_NOT_EXIST || (reply.isSuccess() && lookup.standardJson())) {
+            return Optional.of(response(reply, reply.body()));
+        }
+        if (!reply.isSuccess()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(response(reply, RouteBody.encode(RouteBody.decode(reply.body()), BodyDialect.LEGACY)));
+        } catch (BodyException unreadable) {
+            LOG.error("event=lookup-failed topic={}", Printable.field(lookup.topic()), unreadable);
+            return Optional.empty();
+        }
+    }
+
+    private static Response response(IncomingResponse reply, EncodedBody body) {
+        return new Response(reply.code(), reply.remark(), reply.extFields().isEmpty() ? null : reply.extFields(), body);
+    }
+}
