@@ -52,7 +52,6 @@ record Commands(String nodeOptions, String brokerOptions) {
         return ns("drain --wait" + brokerOptions, broker);
     }
 
-    /** Returns the command that prints the plan, for all topics if none is given. */
     /** It names no topic, because {@code --topic} would overrule the guard for ordered topics. */
     String spread(String from, String to) {
         return ns("topics spread" + brokerOptions + TopicSpread.option("from", from) + TopicSpread.option("to", to));
