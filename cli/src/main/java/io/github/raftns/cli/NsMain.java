@@ -201,7 +201,8 @@ public final class NsMain extends NsContext {
         int code = new CommandLine.RunLast().execute(parsed);
         // A command that has a code of its own for failures, as compare has, keeps 1 for what it finds.
         if (code != CommandLine.ExitCode.SOFTWARE
-                && code == command.getCommandSpec().exitCodeOnExecutionException()) {
+                && code == command.getCommandSpec().exitCodeOnExecutionException()
+                && !hasFailure()) {
             setFailure(new CliFailure("the command could not be done; standard error says why"));
         }
         return code;

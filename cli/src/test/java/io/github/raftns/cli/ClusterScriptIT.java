@@ -179,7 +179,7 @@ class ClusterScriptIT {
         ClusterScript.Result started = start();
         assertThat(started.err()).isEmpty();
         assertThat(started.code()).isZero();
-        assertThat(started.out().lines().skip(1 + NODES))
+        assertThat(started.out().lines().skip(2 + NODES))
                 .containsExactly(
                         "",
                         "console: http://127.0.0.1:" + (port + 20_000) + "/",

@@ -34,6 +34,7 @@ class NsCanRestartIT {
     private final RegisteredBrokers.Builder table = RegisteredBrokers.newBuilder();
     private final Map<FakeBroker, BrokerRow.Builder> rows = new LinkedHashMap<>();
     private final Map<String, List<FakeBroker>> holders = new LinkedHashMap<>();
+    private String orderConfiguration = "";
     private FakeBroker a;
     private FakeBroker slave;
     private FakeBroker b;
@@ -155,6 +156,41 @@ class NsCanRestartIT {
     }
 
     @Test
+    void aDrainThatLeavesATopicOpenIsNoYes() {
+        table.addMasksBuilder().setBrokerName("b").setDrained(true);
+        orderConfiguration = "a:2;b:2";
+
+        assertThat(ask(1, "127.0.2.6").out())
+                .contains("no-slave", "would still send to orders")
+                .doesNotContain(" drain --wait");
+        orderConfiguration = "a:2";
+        ask(0, "127.0.2.6");
+    }
+
+    @Test
+    void onlyTheMastersOfAnOrderConfigurationCount() {
+        orderConfiguration = "a:2";
+
+        assertThat(ask(1, "127.0.2.4").out()).contains("no writable broker: orders.");
+    }
+
+    @Test
+    void aMasterThatLacksTheSlaveForItsSendsDoesNotCount() {
+        b.settings.put("brokerRole", "SYNC_MASTER");
+
+        assertThat(ask(1, "127.0.2.4").out()).contains("no writable broker: orders.", "a send to b needs 2 replicas");
+    }
+
+    @Test
+    void anUnknownAnswerSaysItsKind() {
+        assertThat(report(4, "127.0.2.9").at("/error/kind").asString()).isEqualTo("not-found");
+        rows.get(a).setFenced(true);
+        assertThat(report(4, "127.0.2.4").at("/error/kind").asString()).isEqualTo("unavailable");
+        cluster.node(1).refusedCode = RequestCode.BROKER_TABLE;
+        assertThat(report(4, "127.0.2.5").at("/error/kind").asString()).isEqualTo("denied");
+    }
+
+    @Test
     void aSlaveMayRestartUnlessItsMasterNeedsItOrIsGone() {
         ask(0, "127.0.2.5");
 
@@ -271,8 +307,9 @@ class NsCanRestartIT {
         leader.topics = json("{'topicList':['" + String.join("','", holders.keySet()) + "']}");
         holders.forEach((topic, masters) -> leader.routes.put(
                 topic,
-                json("{%s'brokerDatas':[%s],'queueDatas':[%s]}"
+                json("{'orderTopicConf':'%s',%s'brokerDatas':[%s],'queueDatas':[%s]}"
                         .formatted(
+                                orderConfiguration,
                                 topic.equals("static")
                                         ? "'topicQueueMappingByBroker':{'a':{'topic':'static','bname':'a'}},"
                                         : "",

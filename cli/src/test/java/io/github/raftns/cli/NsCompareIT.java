@@ -203,7 +203,7 @@ class NsCompareIT {
                 .contains(
                         "\"part\":\"route\",\"of\":\"TA\",\"what\":\"b1 perm\",\"atStock\":\"6 (rw)\",\"here\":\"4 (r-)\","
                                 + "\"note\":\"write permission of b1 wiped 3 h ago (")
-                .endsWith("\"problems\":[]}\n");
+                .contains("\"problems\":[],\"error\":{\"kind\":\"problem\",");
     }
 
     @Test

@@ -267,7 +267,7 @@ class NsDrainWithBrokersIT {
         a.addTopic("a", 1, 1);
         a.addTopic("BenchmarkTest");
 
-        assertThat(run(1, "drain a --dry-run --json")).startsWith("{\"lastWritableTopics\":[\"ledger\"]}");
+        assertThat(run(1, "drain a --dry-run --json")).startsWith("{\"lastWritableTopics\":[\"ledger\"],\"error\":");
     }
 
     @Test
@@ -301,7 +301,8 @@ class NsDrainWithBrokersIT {
         a.addTopic("BenchmarkTest");
         a.addReader("BenchmarkTest", "TOOLS_CONSUMER", "{0:0}");
 
-        assertThat(run(1, "drain a --dry-run --json")).startsWith("{\"lastWritableTopics\":[\"" + topic + "\"]}");
+        assertThat(run(1, "drain a --dry-run --json"))
+                .startsWith("{\"lastWritableTopics\":[\"" + topic + "\"],\"error\":");
         assertThat(run(0, "drain a")).contains("fails the sends to " + topic + ", because");
         assertThat(run(1, "topics check --all"))
                 .containsPattern("b +" + topic + " +missing")

@@ -77,7 +77,7 @@ class NsFailuresIT {
                 words.addAll(List.of(option.longestName(), sample(option, words.size())));
             }
         }
-        words.addAll(List.of("--json", "--address", CLOSED));
+        words.addAll(List.of("--json", "--address", CLOSED + ",127.0.0.1:" + FreePorts.one()));
 
         Ns ns = Ns.run(words.toArray(String[]::new));
 

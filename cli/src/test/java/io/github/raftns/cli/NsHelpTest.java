@@ -89,7 +89,8 @@ class NsHelpTest {
                 .as("name each command in one CommandGroup")
                 .containsExactlyInAnyOrderElementsOf(
                         Ns.parser().getSubcommands().keySet());
-        assertThat(help).containsSubsequence("To manage brokers:", "  drain ", "To manage the nodes:", "  member ");
+        assertThat(help)
+                .containsSubsequence("To manage brokers and hosts:", "  drain ", "To manage the nodes:", "  member ");
     }
 
     @Test

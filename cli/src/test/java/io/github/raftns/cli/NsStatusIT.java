@@ -283,8 +283,10 @@ class NsStatusIT {
                 .startsWith("[{\"node\":\"1\",\"address\":\"" + cluster.node(1).address()
                         + "\",\"reachable\":true,\"clusterId\":\"cluster-a\"")
                 .contains("\"role\":\"LEADER\",\"term\":3,\"leader\":\"1\",\"appliedIndex\":10")
-                .contains("{\"node\":\"3\",\"address\":\"" + cluster.node(3).address()
-                        + "\",\"reachable\":false,\"refused\":false,\"problem\":\"connection refused\"}]");
+                .contains(
+                        "{\"node\":\"3\",\"address\":\"" + cluster.node(3).address()
+                                + "\",\"reachable\":false,\"refused\":false,\"problem\":\"connection refused\",",
+                        "\"error\":{\"kind\":\"problem\",");
     }
 
     @Test

@@ -258,6 +258,10 @@ public class NsContext {
         failure = Optional.of(failed);
     }
 
+    protected boolean hasFailure() {
+        return failure.isPresent();
+    }
+
     /**
      * Returns why the command has not exited with 0. If no node has served any request, their failures decide a kind
      * that the command has left open, so that no script takes silence for a no.

@@ -3,6 +3,7 @@ package io.github.raftns.cli.topics;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.InFlight;
+import io.github.raftns.rpc.inspect.OrderQueues;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -43,9 +45,16 @@ public final class Placement {
      * Holds the broker names that have one topic.
      *
      * @param unfinished the names with a copy that {@code spread} has not opened; these are not in {@code finished}
-     * @param writable the names to which producers send
+     * @param writable the names with a master that the permissions open to producers
+     * @param fixed the names to which producers send whatever the permissions say, as for a static topic or one with an
+     *     order configuration; empty for any other topic
      */
-    record Holders(Set<BrokerName> finished, Set<BrokerName> unfinished, Set<BrokerName> writable, boolean isStatic) {
+    record Holders(
+            Set<BrokerName> finished,
+            Set<BrokerName> unfinished,
+            Set<BrokerName> writable,
+            Optional<Set<BrokerName>> fixed,
+            boolean isStatic) {
         static Holders of(TopicRoute route) {
             Map<Boolean, Set<BrokerName>> names = route.queues().stream()
                     .collect(Collectors.partitioningBy(
@@ -60,7 +69,27 @@ public final class Placement {
                     names.get(false),
                     names.get(true),
                     writable,
+                    fixed(route),
                     !route.mappings().isEmpty());
+        }
+
+        private static Optional<Set<BrokerName>> fixed(TopicRoute route) {
+            Predicate<BrokerName> isNamed;
+            if (route.orderConfiguration() != null
+                    && !route.orderConfiguration().isEmpty()) {
+                Set<String> names =
+                        OrderQueues.parse(route.orderConfiguration()).keySet();
+                isNamed = name -> names.contains(name.value());
+            } else if (!route.mappings().isEmpty()) {
+                isNamed = route.mappings()::containsKey;
+            } else {
+                return Optional.empty();
+            }
+            return Optional.of(route.groups().stream()
+                    .filter(RouteGroup::hasMaster)
+                    .map(RouteGroup::name)
+                    .filter(isNamed)
+                    .collect(Collectors.toSet()));
         }
 
         boolean contains(BrokerName name) {
@@ -206,17 +235,32 @@ public final class Placement {
      * @param fenced the other broker names that take no sends, whatever the routes say
      */
     public List<TopicName> writableOnlyAt(BrokerName name, boolean withinZone, Collection<BrokerName> fenced) {
-        return lastWritableAt(name, withinZone, fenced).stream()
+        return onlyAt(name, withinZone, fenced, Holders::writable).stream()
                 .filter(topic -> !isStatic(topic))
                 .toList();
     }
 
-    /** Returns the same with the static topics, which a broker that stops takes with it like any other. */
-    public List<TopicName> lastWritableAt(BrokerName name, boolean withinZone, Collection<BrokerName> fenced) {
+    /** Returns the same for a broker that stops, which also takes the topics with it that no drain closes. */
+    public List<TopicName> lastWritableAt(BrokerName name, Collection<BrokerName> fenced) {
+        return onlyAt(name, true, fenced, holders -> holders.fixed().orElse(holders.writable()));
+    }
+
+    /** Returns the topics whose producers send to this broker name even while it is drained. */
+    public List<TopicName> beyondDrainAt(BrokerName name) {
+        return topics.keySet().stream()
+                .filter(topic -> topics.get(topic).fixed().orElse(Set.of()).contains(name))
+                .toList();
+    }
+
+    private List<TopicName> onlyAt(
+            BrokerName name,
+            boolean withinZone,
+            Collection<BrokerName> fenced,
+            Function<Holders, Set<BrokerName>> targets) {
         Optional<String> zone = zoneOf(name).filter(any -> withinZone);
         return routes.keySet().stream()
                 .filter(topic -> !isSystem(topic) || isSwitchedOnBySetting(topic))
-                .filter(topic -> routes.get(topic).writable().stream()
+                .filter(topic -> targets.apply(routes.get(topic)).stream()
                         .filter(writable -> !fenced.contains(writable))
                         .filter(writable -> zone.isEmpty() || zoneOf(writable).equals(zone))
                         .toList()

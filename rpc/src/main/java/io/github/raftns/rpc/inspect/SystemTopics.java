@@ -25,7 +25,7 @@ public final class SystemTopics {
 
     /** A client with a namespace may put that before any name. */
     private static final Pattern RESERVED =
-            Pattern.compile("(?:[^%]++%)?(?:" + NEVER_COPIED + "|" + BOOKKEEPING + "|" + USABLE + ")");
+            Pattern.compile("(?:[^%]++%)?(?:" + NEVER_COPIED + "|" + BOOKKEEPING + "|rmq_sys_.*)");
 
     private final Set<String> ofBrokers = new HashSet<>();
     private final Set<String> ofReplies = new HashSet<>();
@@ -38,7 +38,7 @@ public final class SystemTopics {
         });
     }
 
-    /** Returns whether the name is one of RocketMQ's own, whatever the brokers and clusters are called. */
+    /** Returns whether the name is only for RocketMQ's own use, whatever the brokers and clusters are called. */
     public static boolean isReserved(TopicName topic) {
         return RESERVED.matcher(topic.value()).matches();
     }

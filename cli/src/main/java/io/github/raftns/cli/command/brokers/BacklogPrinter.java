@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.brokers;
 
+import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
@@ -106,6 +107,9 @@ final class BacklogPrinter {
                         ? "producers can still send to " + broker + ", so it may not stop. Mend that"
                         : "cannot tell whether all messages of " + broker + " are read. Check that yourself")
                 + "; to accept the risk, add --ignore " + kinds);
+        if (!count.has(Effect.STAYS_OPEN)) {
+            ns.setFailure(new CliFailure("cannot tell whether all messages of " + broker + " are read"));
+        }
         return CANNOT_TELL;
     }
 

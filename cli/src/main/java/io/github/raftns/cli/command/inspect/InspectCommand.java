@@ -140,7 +140,7 @@ public final class InspectCommand implements Callable<Integer> {
                 return 0;
             }
             ns.note("if files are damaged, the node heals from the leader at its start; if no other node has the data,"
-                    + " save what is left with --backup FILE --apply-log, and see docs/operations/recovery.md");
+                    + " save what is left with --backup <FILE> --apply-log, and see docs/operations/recovery.md");
             return 1;
         }
     }

@@ -18,6 +18,7 @@ import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,9 +43,17 @@ record BrokerCheck(
     private record Other(BrokerRow master, Optional<String> problem) {}
 
     Result run(List<String> names) {
+        Map<String, Placement> placements = names.stream()
+                .collect(Collectors.toMap(
+                        name -> name, name -> Placement.readForBroker(new BrokerName(name), leader, progress)));
         List<ReplicaCheck.Result> results = InFlight.all(
                 names,
-                name -> new ReplicaCheck(name, table, host, commands)
+                name -> new ReplicaCheck(
+                                name,
+                                table,
+                                host,
+                                commands,
+                                placements.get(name).beyondDrainAt(new BrokerName(name)))
                         .run((master, slaves) -> Replication.read(brokers, master, slaves, nodes::pause)));
         Set<String> closing = results.stream()
                 .filter(ReplicaCheck.Result::closes)
@@ -61,7 +70,7 @@ record BrokerCheck(
         // The topics come first, because a drain, which the other reasons advise, would fail their sends.
         masters()
                 .filter(row -> closing.contains(row.getName()))
-                .forEach(row -> checkTopics(row, closing, others, reasons));
+                .forEach(row -> checkTopics(row, placements.get(row.getName()), closing, others, reasons));
         results.forEach(result -> reasons.addAll(result.reasons()));
         return new Result(
                 reasons,
@@ -74,20 +83,37 @@ record BrokerCheck(
                 .sorted(Comparator.comparing(BrokerRow::getName));
     }
 
-    /** Routes show a master as writable for a while after it has hung, so only its own answer counts. */
+    /** Routes show a master as writable for a while after it has hung, or lacks its slaves, so it is asked. */
     private Other ask(BrokerRow master) {
         if (master.getFenced()) {
             return new Other(master, Optional.of("the master of " + master.getName() + " is fenced"));
         }
         try {
-            Replication.read(brokers, master, List.of(), nodes::pause);
-            return new Other(master, Optional.empty());
+            int needed =
+                    Replication.read(brokers, master, List.of(), nodes::pause).copiesNeeded();
+            if (needed == 1 || host.has(master.getAddress())) { // ReplicaCheck has counted the slaves of the latter
+                return new Other(master, Optional.empty());
+            }
+            List<BrokerRow> slaves = table.getBrokersList().stream()
+                    .filter(row ->
+                            row.getName().equals(master.getName()) && row.getId() != 0 && !host.has(row.getAddress()))
+                    .toList();
+            long copies = 1
+                    + Replication.read(brokers, master, slaves, nodes::pause).slaves().stream()
+                            .filter(slave -> slave.problem().isEmpty())
+                            .count();
+            return new Other(
+                    master,
+                    Optional.of("a send to " + master.getName() + " needs " + needed + " replicas in sync, and it has "
+                                    + copies)
+                            .filter(_ -> copies < needed));
         } catch (TopicsFailure failed) {
             return new Other(master, Optional.of(failed.getMessage()));
         }
     }
 
-    private void checkTopics(BrokerRow master, Set<String> closing, List<Other> others, List<Reason> reasons) {
+    private void checkTopics(
+            BrokerRow master, Placement routed, Set<String> closing, List<Other> others, List<Reason> reasons) {
         BrokerName name = new BrokerName(master.getName());
         List<Other> unusable =
                 others.stream().filter(other -> other.problem().isPresent()).toList();
@@ -97,16 +123,12 @@ record BrokerCheck(
                 .map(BrokerName::new)
                 .filter(other -> !other.equals(name))
                 .collect(Collectors.toSet());
-        Placement placement = Placement.readForBroker(name, leader, progress)
-                .withTopicsInUse(
-                        brokers,
-                        name::equals,
-                        why -> reasons.add(Reason.ofBroker(
-                                Cause.NOT_ASKED,
-                                name.value(),
-                                "Some " + why + ".",
-                                new Step("Make that broker answer."))));
-        List<TopicName> topics = placement.lastWritableAt(name, true, closed);
+        Placement placement = routed.withTopicsInUse(
+                brokers,
+                name::equals,
+                why -> reasons.add(Reason.ofBroker(
+                        Cause.NOT_ASKED, name.value(), "Some " + why + ".", new Step("Make that broker answer."))));
+        List<TopicName> topics = placement.lastWritableAt(name, closed);
         if (topics.isEmpty()) {
             return;
         }
@@ -120,9 +142,11 @@ record BrokerCheck(
                     commands.ns("brokers")));
         }
         steps.add(copyStep(master, others, topics.stream().anyMatch(placement::canBeCopied)));
-        steps.add(new Step(
-                "Or accept that their sends fail, and drain it. This ends the sends at once.",
-                commands.drain(name.value())));
+        steps.add(ReplicaCheck.drainStep(
+                name.value(),
+                placement.beyondDrainAt(name),
+                commands,
+                "Or accept that their sends fail, and drain it. This ends the sends at once."));
         reasons.add(new Reason(
                 Cause.LAST_WRITABLE,
                 name.value(),

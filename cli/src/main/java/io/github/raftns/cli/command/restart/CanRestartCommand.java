@@ -11,6 +11,7 @@ import io.github.raftns.cli.command.restart.Reason.Cause;
 import io.github.raftns.cli.command.restart.Reason.Step;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Phrases;
@@ -66,6 +67,8 @@ public final class CanRestartCommand implements Callable<Integer> {
     @Mixin
     private BrokerSecurityOptions security;
 
+    private boolean isDenied;
+
     private record NodeJson(String node, String address, String role) {}
 
     private record BrokerJson(String broker, String address, String role) {}
@@ -105,7 +108,12 @@ public final class CanRestartCommand implements Callable<Integer> {
         return switch (report.answer()) {
             case "yes" -> 0;
             case "no" -> 1;
-            default -> CANNOT_TELL;
+            default -> {
+                Reason first = report.reasons().getFirst();
+                ns.setFailure(new CliFailure(
+                        isDenied ? FailureKind.DENIED : first.cause().kind(), first.detail()));
+                yield CANNOT_TELL;
+            }
         };
     }
 
@@ -133,6 +141,7 @@ public final class CanRestartCommand implements Callable<Integer> {
             reasons.addAll(result.reasons());
             notes = result.notes();
         } else if (!ownBrokers.isEmpty() || status.getFencedBrokers() > 0 || status.getGroupProblemsCount() > 0) {
+            isDenied = true;
             reasons.add(Reason.of(
                     Cause.NOT_ASKED,
                     "The state of the brokers is unknown, because the leader denies access: " + listed.problem() + ".",

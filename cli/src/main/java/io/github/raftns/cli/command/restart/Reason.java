@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.restart;
 
+import io.github.raftns.cli.node.FailureKind;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,6 +25,11 @@ record Reason(Cause cause, String broker, String detail, List<String> topics, Li
         /** Returns whether the restart is known to do harm. The other causes say that evidence is missing. */
         boolean isCertain() {
             return this != NO_LEADER && this != UNKNOWN_HOST && this != NOT_ASKED;
+        }
+
+        /** Returns the kind of failure of an answer that is neither yes nor no. */
+        FailureKind kind() {
+            return this == UNKNOWN_HOST ? FailureKind.NOT_FOUND : FailureKind.UNAVAILABLE;
         }
 
         @Override

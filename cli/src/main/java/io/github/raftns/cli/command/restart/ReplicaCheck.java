@@ -7,6 +7,7 @@ import io.github.raftns.cli.topics.Replication;
 import io.github.raftns.cli.topics.TopicsFailure;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class ReplicaCheck {
     private final List<BrokerRow> rows;
     private final Optional<GroupHealth> failover;
     private final boolean drained;
+    private final List<TopicName> beyondDrain;
 
     /**
      * @param closes the name takes sends, and would take none during the restart
@@ -29,7 +31,9 @@ final class ReplicaCheck {
      */
     record Result(String name, boolean closes, List<Reason> reasons, List<String> notes) {}
 
-    ReplicaCheck(String name, RegisteredBrokers table, Host host, Commands commands) {
+    /** @param beyondDrain the topics that a drain of the name does not close */
+    ReplicaCheck(String name, RegisteredBrokers table, Host host, Commands commands, List<TopicName> beyondDrain) {
+        this.beyondDrain = beyondDrain;
         this.name = name;
         this.host = host;
         this.commands = commands;
@@ -104,7 +108,7 @@ final class ReplicaCheck {
                 reasons.add(notAsked(slave.problem().orElseThrow()));
             }
         }
-        if (drained) {
+        if (drained && beyondDrain.isEmpty()) {
             String note = name + " is drained, so it takes no sends, and its consumers may have to wait. To end the"
                     + " drain afterwards, run: " + commands.ns("undrain", name);
             return new Result(name, false, reasons, List.of(note));
@@ -152,8 +156,19 @@ final class ReplicaCheck {
                 name,
                 detail,
                 showBrokers(failoverAdvice().orElse("Start a slave on another host, or let one catch up.")),
-                new Step(
-                        "Or drain it, so that producers leave it and consumers read what it has.",
-                        commands.drain(name)));
+                drainStep(
+                        name,
+                        beyondDrain,
+                        commands,
+                        "Or drain it, so that producers leave it and consumers read what it has."));
+    }
+
+    /** Advises a drain only where that ends all sends. */
+    static Step drainStep(String name, List<TopicName> beyondDrain, Commands commands, String advice) {
+        return beyondDrain.isEmpty()
+                ? new Step(advice, commands.drain(name))
+                : new Step("A drain alone does not help, because producers would still send to "
+                        + Phrases.some(beyondDrain) + ". First take " + name
+                        + " out of their order configuration or static mapping.");
     }
 }

@@ -8,6 +8,7 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.rpc.inspect.FailedLookupLists;
 import io.github.raftns.rpc.model.ShellText;
@@ -97,7 +98,11 @@ public final class LookupsCommand implements Callable<Integer> {
             ns.note("the lookups at node " + node.getNodeId() + " (" + node.getAddress() + ") are missing: "
                     + node.getProblem());
         }
-        return report.getMissingCount() == 0 ? 0 : 1;
+        if (report.getMissingCount() == 0) {
+            return 0;
+        }
+        ns.setFailure(new CliFailure(FailureKind.UNAVAILABLE, "the lookups at some nodes are missing"));
+        return 1;
     }
 
     private void print(FailedLookupReport report) {

@@ -17,6 +17,9 @@ public final class FailedLookupSearch {
     /** Each suggestion compares its name with all topics, so this bounds the time that a request takes a worker. */
     private static final int COMPARISONS_MAX = 1_000_000;
 
+    /** Under a flood of long names, which are dear to compare, the names that matter are among the first. */
+    private static final int SUGGESTIONS_MAX = 50;
+
     private final FailedLookupQuery query;
     private final String text;
     private final boolean showsCallers;
@@ -38,7 +41,7 @@ public final class FailedLookupSearch {
                         .filter(name -> hasText(name) && isNear(name))
                         .sorted(FailedLookupLists.ORDER)
                         .toList());
-        int affordable = Math.max(1, COMPARISONS_MAX / Math.max(1, view.topicCount()));
+        int affordable = Math.clamp(COMPARISONS_MAX / Math.max(1, view.topicCount()), 1, SUGGESTIONS_MAX);
         List<FailedLookup.Builder> first = list.getNamesBuilderList().stream()
                 .limit(Math.min(affordable, Integer.toUnsignedLong(query.getSuggestions())))
                 .toList();

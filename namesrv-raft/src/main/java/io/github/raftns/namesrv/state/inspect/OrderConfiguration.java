@@ -2,19 +2,16 @@ package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.OrderQueues;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.TopicName;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Holds a route's {@code orderTopicConf}, such as {@code broker-a:8;broker-b:8}. A stock producer takes its queues from
@@ -23,8 +20,6 @@ import java.util.regex.Pattern;
  * @param queues the number of queues by broker name, where it is positive; empty if a producer cannot parse the text
  */
 public record OrderConfiguration(String text, SortedMap<String, Integer> queues) {
-    private static final Pattern ITEM = Pattern.compile("([^:]*):([-+]?[0-9]{1,9})(:.*)?");
-
     static Optional<OrderConfiguration> of(TopicRoute route) {
         return Optional.ofNullable(route.orderConfiguration())
                 .filter(text -> !text.isEmpty())
@@ -32,16 +27,7 @@ public record OrderConfiguration(String text, SortedMap<String, Integer> queues)
     }
 
     private static OrderConfiguration parse(String text) {
-        SortedMap<String, Integer> queues = new TreeMap<>();
-        for (String item : text.split(";", 0)) {
-            Matcher parts = ITEM.matcher(item);
-            if (!parts.matches()) {
-                return new OrderConfiguration(text, Collections.emptySortedMap());
-            }
-            queues.merge(parts.group(1), Integer.valueOf(parts.group(2)), Math::max);
-        }
-        queues.values().removeIf(count -> count <= 0);
-        return new OrderConfiguration(text, queues);
+        return new OrderConfiguration(text, OrderQueues.parse(text));
     }
 
     /** Returns the one that the topic's route has, without building that route. */

@@ -100,6 +100,13 @@ class FailedLookupsTest {
     }
 
     @Test
+    void aSystemTopicThatApplicationsSendToIsListed() {
+        add("prod%BenchmarkTest", "10.0.0.1");
+
+        assertThat(names()).containsExactly("prod%BenchmarkTest");
+    }
+
+    @Test
     void aNameIsForgottenAnHourAfterItsLastLookupAndThenCountsAnew() {
         add("orders", "10.0.0.1");
         nanos += FailedLookups.KEPT_FOR.toNanos() - 1;
