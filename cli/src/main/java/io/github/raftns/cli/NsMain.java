@@ -179,7 +179,7 @@ public final class NsMain extends NsContext {
                         case TopicsFailure failure -> ns.report(new CliFailure(failure.kind(), failure.getMessage()));
                         case NameServerException failure -> ns.report(NodeFailure.ofClient(failure));
                         default -> {
-                            ns.setFailure(new CliFailure(fault.toString()));
+                            ns.explainExit(new CliFailure(fault.toString()));
                             throw fault; // picocli prints its stack
                         }
                     }
@@ -203,7 +203,7 @@ public final class NsMain extends NsContext {
         if (code != CommandLine.ExitCode.SOFTWARE
                 && code == command.getCommandSpec().exitCodeOnExecutionException()
                 && !hasFailure()) {
-            setFailure(new CliFailure("the command could not be done; standard error says why"));
+            explainExit(new CliFailure("the command could not be done; standard error says why"));
         }
         return code;
     }

@@ -250,11 +250,11 @@ public class NsContext {
     public void report(CliFailure failed) {
         failed.details().forEach(this::note);
         note(failed.getMessage());
-        setFailure(failed);
+        explainExit(failed);
     }
 
     /** Says what the JSON is to give as the reason, for a command that returns its exit code itself. */
-    public void setFailure(CliFailure failed) {
+    public void explainExit(CliFailure failed) {
         failure = Optional.of(failed);
     }
 

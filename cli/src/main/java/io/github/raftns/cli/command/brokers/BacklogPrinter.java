@@ -108,7 +108,7 @@ final class BacklogPrinter {
                         : "cannot tell whether all messages of " + broker + " are read. Check that yourself")
                 + "; to accept the risk, add --ignore " + kinds);
         if (!count.has(Effect.STAYS_OPEN)) {
-            ns.setFailure(new CliFailure("cannot tell whether all messages of " + broker + " are read"));
+            ns.explainExit(new CliFailure("cannot tell whether all messages of " + broker + " are read"));
         }
         return CANNOT_TELL;
     }

@@ -67,7 +67,7 @@ final class FailoverCaller {
         if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
             String problem = reply.getRemark() + hintIfUnknown(request.getBroker(), reply);
             fail(problem);
-            ns.setFailure(new CliFailure(kindOf(reply, FailureKind.UNCERTAIN), problem));
+            ns.explainExit(new CliFailure(kindOf(reply, FailureKind.UNCERTAIN), problem));
         } else if (!reply.getRemark().isEmpty()) {
             ns.note(reply.getRemark());
         }

@@ -110,7 +110,7 @@ public final class CanRestartCommand implements Callable<Integer> {
             case "no" -> 1;
             default -> {
                 Reason first = report.reasons().getFirst();
-                ns.setFailure(new CliFailure(
+                ns.explainExit(new CliFailure(
                         isDenied ? FailureKind.DENIED : first.cause().kind(), first.detail()));
                 yield CANNOT_TELL;
             }

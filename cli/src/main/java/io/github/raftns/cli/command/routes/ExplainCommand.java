@@ -82,7 +82,7 @@ public final class ExplainCommand implements Callable<Integer> {
         if (explanation.getWritable() && explanation.getReadable()) {
             return 0;
         }
-        ns.setFailure(new CliFailure(kindOf(explanation), explanation.getSummary()));
+        ns.explainExit(new CliFailure(kindOf(explanation), explanation.getSummary()));
         return 1;
     }
 

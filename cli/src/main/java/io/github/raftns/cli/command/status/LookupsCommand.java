@@ -101,7 +101,7 @@ public final class LookupsCommand implements Callable<Integer> {
         if (report.getMissingCount() == 0) {
             return 0;
         }
-        ns.setFailure(new CliFailure(FailureKind.UNAVAILABLE, "the lookups at some nodes are missing"));
+        ns.explainExit(new CliFailure(FailureKind.UNAVAILABLE, "the lookups at some nodes are missing"));
         return 1;
     }
 
