@@ -31,7 +31,7 @@ final class ClusterStartIT {
         Scripts.Result started = new Scripts(scratch).cluster(CLUSTER, "start", "--port", port, "--wait", "100");
 
         assertThat(started.code()).as("%s", started).isZero();
-        assertThat(started.out().lines().skip(1).limit(3).map(row -> row.split(" +", -1)[3]))
+        assertThat(started.out().lines().skip(2).limit(3).map(row -> row.split(" +", -1)[3]))
                 .containsExactlyInAnyOrder("LEADER", "FOLLOWER", "FOLLOWER");
     }
 }

@@ -176,7 +176,11 @@ class LaunchScriptsIT {
         Path java = Files.createDirectories(javaHome.resolve("bin")).resolve("java");
         Files.writeString(java, """
                 #!/bin/sh
-                if [ "$1" = -version ]; then echo 'openjdk version "VERSION"' >&2; else printf '%s\\n' "$@"; fi
+                case $1 in
+                  -version) echo 'openjdk version "VERSION"' >&2 ;;
+                  -Xlog:gc+init) echo 'Memory: 8G' ;;
+                  *) printf '%s\\n' "$@" ;;
+                esac
                 """.replace("VERSION", version));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }
