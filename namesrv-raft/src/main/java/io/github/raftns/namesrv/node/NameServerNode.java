@@ -265,7 +265,13 @@ public final class NameServerNode implements AutoCloseable {
     private CompletionStage<AdminReply> administer(AdminRequest request) {
         Optional<String> obstacle = switch (request.getCommandCase()) {
             case ADD_MEMBER ->
-                security().whyPeersAreImpossible().map(why -> "no other node could join, because " + why);
+                security()
+                        .whyPeersAreImpossible()
+                        .map(why -> "no other node could join, because " + why)
+                        .or(() -> runtime()
+                                .flatMap(running -> running.parts().takeover.trouble())
+                                .map(why -> "node " + config.self().id() + " accepts no other member yet, because "
+                                        + why + "; wait until ns check-takeover says yes"));
             case FINALIZE_UPGRADE ->
                 security().upgradeObstacles().stream()
                         .findFirst()

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
  *       low; see {@link StaleStart}.
  * </ul>
  *
- * <p>A node that takes a stock server's place first lets its {@link TakeoverStart} reach the remaining ones.
+ * <p>A node that takes a stock server's place first lets its {@link TakeoverStart} reach the remaining ones. It
+ * never starts stale, because its state lacks routes and only a leader can take over.
  *
  * <p>Thread-safe. The check for a stale start runs on the timer thread.
  */
@@ -66,13 +68,12 @@ final class StartupGate {
     /** Begins to wait for either event, and returns the timer to cancel at the stop. Replication must be running. */
     @SuppressWarnings("FutureReturnValueIgnored") // cancelling a timer cannot fail
     Timers.Timer start() {
-        StaleStart staleStart = new StaleStart(
-                parts.leaderContactFile.read(),
-                parts.config.maxStaleness(),
-                oldestStateToServe(),
-                parts.time,
-                parts.time);
-        Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
+        OptionalLong lastContact = parts.leaderContactFile.read();
+        boolean mayTakeOver = TakeoverStart.isUnfinished(parts.config);
+        StaleStart staleStart =
+                new StaleStart(lastContact, parts.config.maxStaleness(), oldestStateToServe(), parts.time, parts.time);
+        Timers.Timer staleCheck =
+                parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart, mayTakeOver));
         port.opened().whenComplete((open, closed) -> staleCheck.cancel());
         Optional<StockKvFile> stockItems = parts.config.stockKvFile().map(StockKvFile::new);
         Executor diskThread = task -> parts.diskTime.after(Duration.ZERO, task);
@@ -85,18 +86,18 @@ final class StartupGate {
                 })
                 // A node that has served must be able to serve its state again after a restart without a leader.
                 .thenRunAsync(() -> parts.leaderContactFile.write(parts.time.millis()), diskThread)
-                .thenComposeAsync(recorded -> takeOver(stockItems), diskThread)
+                .thenComposeAsync(recorded -> takeOver(stockItems, lastContact.isPresent()), diskThread)
                 .thenRun(() -> stockItems.ifPresent(this::warnUnlessImported));
         port.openAfter(upToDate, "caught up with the leader");
         return staleCheck;
     }
 
-    private CompletionStage<Void> takeOver(Optional<StockKvFile> stockItems) {
+    private CompletionStage<Void> takeOver(Optional<StockKvFile> stockItems, boolean isRestart) {
         if (!parts.config.takeOverFrom().isEmpty()) {
             waitingFor.set("asking the stock NameServers of raft.takeOverFrom");
         }
         return parts.takeover.start(
-                parts, stockItems.map(StockKvFile::namespaces).orElse(Set.of()));
+                parts, stockItems.map(StockKvFile::namespaces).orElse(Set.of()), isRestart);
     }
 
     /** Lifts the age limit under {@code follow-brokers}, and for a node that cannot write and so cannot catch up. */
@@ -113,7 +114,7 @@ final class StartupGate {
                 .ifPresent(reason -> LOG.warn("event=not-imported reason={}", Printable.quoted(reason)));
     }
 
-    private void checkStaleStart(StaleStart staleStart) {
+    private void checkStaleStart(StaleStart staleStart, boolean mayTakeOver) {
         if (port.opened().isDone()
                 || parts.views.view().configuration().membership().isBelowLowestLevel()) {
             return;
@@ -122,10 +123,13 @@ final class StartupGate {
                 || (parts.memberState.status().leaderReachable()
                         && parts.storage.whyUnwritable().isEmpty());
         staleStart.check(leaderKnown).ifPresent(decision -> {
-            if (decision.serve()) {
-                port.openAfter(CompletableFuture.completedFuture(null), decision.why());
-            } else {
+            if (!decision.serve()) {
                 waitingFor.set(decision.why());
+            } else if (mayTakeOver && parts.members.membership().members().size() == 1) {
+                waitingFor.set(decision.why() + "; the takeover has not ended, so routes may be missing here;"
+                        + " to serve them anyway, remove raft.takeOverFrom");
+            } else {
+                port.openAfter(CompletableFuture.completedFuture(null), decision.why());
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.server.handler.RequestRelay;
 import io.github.raftns.namesrv.server.takeover.Takeover;
@@ -30,15 +31,21 @@ final class TakeoverStart implements RequestRelay {
     private volatile Optional<Takeover> running = Optional.empty(); // written under this object's lock
     private boolean closed; // guarded by this object's lock
 
+    /** Returns whether the node takes over unless its cluster has other members. It uses the disk. */
+    static boolean isUnfinished(NodeConfig config) {
+        return !config.takeOverFrom().isEmpty() && !Files.exists(NodeConfig.takeoverRecord(config.dataDirectory()));
+    }
+
     /**
      * Call it once the node has caught up, on a thread that may use the disk.
      *
      * @param namespaces those of the stock server's key-value items
+     * @param isRestart whether the node has run on this data directory before
      * @return completes when the port may open
      */
-    CompletionStage<Void> start(NodeAssembly parts, Set<String> namespaces) {
-        Path record = parts.config.dataDirectory().resolve("taken-over");
-        if (parts.config.takeOverFrom().isEmpty() || Files.exists(record)) {
+    CompletionStage<Void> start(NodeAssembly parts, Set<String> namespaces, boolean isRestart) {
+        Path record = NodeConfig.takeoverRecord(parts.config.dataDirectory());
+        if (!isUnfinished(parts.config)) {
             return CompletableFuture.completedStage(null);
         }
         if (parts.members.membership().members().size() > 1) {
@@ -50,7 +57,7 @@ final class TakeoverStart implements RequestRelay {
                 return CompletableFuture.completedStage(null);
             }
             running = Optional.of(build(parts, record));
-            return running.get().start(namespaces);
+            return running.get().start(namespaces, isRestart);
         }
     }
 

@@ -42,6 +42,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Answers the reads of a stock NameServer with what a test has put in. Thread-safe. */
 final class ScriptedStock implements RequestHandler, AutoCloseable {
@@ -53,6 +54,9 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
     private final SortedMap<BrokerName, RouteGroup> groups = new TreeMap<>();
     private final SortedMap<TopicName, List<RouteQueues>> topics = new TreeMap<>();
     private final Map<String, SortedMap<String, KvValue>> items = new HashMap<>();
+
+    /** This many of the next requests for the list of brokers get an error. */
+    final AtomicInteger refusals = new AtomicInteger();
 
     volatile String configuration = "";
     volatile boolean hangs;
@@ -74,6 +78,11 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
         groups.put(new BrokerName(name), new RouteGroup(new BrokerName(name), CLUSTER, replicas, false, null));
     }
 
+    synchronized void groupWithoutMaster(String name, String slave) {
+        SortedMap<BrokerId, BrokerAddress> replicas = new TreeMap<>(Map.of(new BrokerId(1), new BrokerAddress(slave)));
+        groups.put(new BrokerName(name), new RouteGroup(new BrokerName(name), CLUSTER, replicas, false, null));
+    }
+
     synchronized void topic(String topic, String broker, int permission) {
         topics.computeIfAbsent(new TopicName(topic), any -> new ArrayList<>())
                 .add(new RouteQueues(new BrokerName(broker), 4, 4, Permission.of(permission), 0));
@@ -88,7 +97,10 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
         if (!hangs) {
             call.reply(
                     switch (call.request()) {
-                        case ClusterInfoRequest _ -> Response.ok(clusterInfo());
+                        case ClusterInfoRequest _ ->
+                            refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0
+                                    ? Response.error(ResponseCode.SYSTEM_BUSY, "busy")
+                                    : Response.ok(clusterInfo());
                         case TopicListRequest _ -> Response.ok(TopicListBody.encode(topics.keySet()));
                         case LookupRouteRequest lookup -> route(lookup.topic());
                         case ReadConfigRequest _ -> Response.ok(EncodedBody.utf8(configuration));

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.tls.TlsSettings;
+import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ class TakeoverIT {
     private static final int CLIENT_4_7 = 355;
     private static final int WRITABLE = 6;
     private static final int READ_ONLY = 4;
+    private static final int NOBODY = 65534;
 
     @TempDir
     private Path root;
@@ -64,6 +66,9 @@ class TakeoverIT {
         assertThat(lookUp("unknown").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
         assertThat(text(ask(RequestCode.CLUSTER_INFO, Map.of()))).contains("broker-b");
         assertThat(ns(1, "route", "orders", "-n", cluster.addresses())).contains("takes over");
+        assertThat(new Operator(cluster)
+                        .fail("member", "add", "2=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one()))
+                .contains("accepts no other member yet");
 
         Broker slave = cluster.broker("broker-b").withId(1).at("slave.example:10911");
         assertThat(slave.register(1).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
@@ -85,17 +90,104 @@ class TakeoverIT {
         assertThat(ns(1, "check-takeover", "-n", addresses())).contains("owner", "another");
         assertThat(ns(1, "export-kv", file.toString(), "-n", cluster.addresses()))
                 .contains("--force");
-        ns(0, "export-kv", file.toString(), "--force", "-n", cluster.addresses());
+        ns(0, "kv", "put", "UNORDERED_TOPICS", "logs", "any", "-n", cluster.addresses());
+        for (int run = 0; run < 2; run++) {
+            ns(0, "export-kv", file.toString(), "--force", "-n", cluster.addresses());
+        }
+        assertThat(root.resolve("kv.json.before-export")).content().contains("former");
         assertThat(file)
                 .hasContent("{\"configTable\":{\"ORDER_TOPIC_CONFIG\":{\"orders\":\"broker-a:4\"},"
                         + "\"team\":{\"owner\":\"\\u8BA2\\u5355\"}}}");
     }
 
     @Test
-    void aRestartInTheMiddleGoesOnAndOneAfterTheEndDoesNot() throws Exception {
+    void anExportCreatesItsDirectoriesForTheOwnerOfTheNearestOne() throws Exception {
+        start();
+        Path home = Files.createDirectory(root.resolve("home"));
+        if (Files.getOwner(home).getName().equals("root")) {
+            Files.setAttribute(home, "unix:uid", NOBODY);
+        }
+        Path file = home.resolve("rocketmq/namesrv/kvConfig.json");
+
+        ns(0, "export-kv", file.toString(), "--force", "-n", cluster.addresses());
+
+        assertThat(file).hasContent("{\"configTable\":{}}");
+        for (Path created : List.of(home.resolve("rocketmq"), file.getParent(), file)) {
+            assertThat(Files.getOwner(created)).isEqualTo(Files.getOwner(home));
+        }
+    }
+
+    @Test
+    void aBrokerIsNotWipedBecauseOneServerLacksItsMasterOrIfAnotherShowsItOpen() throws Exception {
+        ScriptedStock first = stock(ServerTls.disabled());
+        ScriptedStock second = stock(ServerTls.disabled());
+        first.groupWithoutMaster("broker-b", "slave.example:10911");
+        first.topic("orders", "broker-b", READ_ONLY);
+        for (ScriptedStock server : stock) {
+            server.group("broker-c", "broker-c.example:10911");
+            server.group("broker-d", "broker-d.example:10911");
+            server.topic("orders", "broker-c", server.equals(second) ? WRITABLE : READ_ONLY);
+            server.topic("orders", "broker-d", READ_ONLY);
+        }
+        start();
+
+        for (String name : List.of("broker-a", "broker-b", "broker-c", "broker-d")) {
+            cluster.broker(name).withTopics("orders").register(1);
+        }
+        cluster.broker("broker-b").withId(1).at("slave.example:10911").register(1);
+        awaitEnd();
+
+        assertThat(text(lookUp("orders")))
+                .contains("\"broker-b\",\"perm\":6", "\"broker-c\",\"perm\":6", "\"broker-d\",\"perm\":4");
+    }
+
+    @Test
+    void theRelayingOutlastsFailedPollsAndNoLookupGetsAWrongAnswerMeanwhile() throws Exception {
         ScriptedStock other = stock(ServerTls.disabled());
         start();
-        restart();
+
+        other.refusals.set(2);
+        Cluster.await(Cluster.WAIT_LIMIT).until(() -> other.refusals.get() == 0);
+
+        IncomingResponse firstAnswer = Cluster.await(Cluster.WAIT_LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> lookUp("orders"), _ -> true);
+        assertThat(firstAnswer.code()).isZero();
+    }
+
+    @Test
+    void aServerThatListsFewerBrokersIsNotAskedEvenIfItWouldAnswerFirst() throws Exception {
+        stock.add(new ScriptedStock(ServerTls.disabled()));
+        ScriptedStock complete = stock(ServerTls.disabled());
+        start();
+
+        complete.hangs = true;
+
+        assertThat(ask(RequestCode.ALL_TOPICS, Map.of()).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aNodeThatCannotLeadInTheMiddleKeepsItsPortClosed() throws Exception {
+        stock(ServerTls.disabled());
+        start();
+        cluster.stop(1);
+        Files.createDirectories(cluster.dataDirectory(1).resolve("raft/meta/disk-probe/makes-the-probe-fail"));
+        cluster.configure(1, "raft.maxStaleness", "3s");
+
+        cluster.start(1);
+
+        cluster.awaitWaiting(1, "the takeover has not ended");
+    }
+
+    @Test
+    void aRestartInTheMiddleGoesOnDespiteAFailedPollAndOneAfterTheEndDoesNot() throws Exception {
+        ScriptedStock other = stock(ServerTls.disabled());
+        start();
+        cluster.stop(1);
+        other.refusals.set(1);
+        cluster.start(1);
+        cluster.awaitServing(1);
         assertThat(lookUp("orders").code()).isZero();
 
         cluster.broker("broker-a").withTopics("orders").register(1);
@@ -113,7 +205,7 @@ class TakeoverIT {
         String both = stock.getFirst().address() + ";" + second.address();
 
         assertThat(ns(0, "check-takeover", "--json", "-n", both)).contains("\"mayFollow\":true");
-        assertThat(ns(1, "check-takeover", "-n", second.address())).contains("at least two");
+        assertThat(ns(1, "check-takeover", "--json", "-n", second.address())).contains("at least two", "\"usage\"");
         assertThat(ns(1, "check-takeover", "-n", addresses())).contains(cluster.addresses() + " does not");
         second.configuration = "enableControllerInNamesrv=true\n";
         assertThat(ns(1, "check-takeover", "-n", both)).contains(second.address() + " runs a controller");

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,6 +113,13 @@ public final class ConfigReader {
         FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
         OuterPortConfig outer = OuterPortConfig.read(
                 values, bindAddress, List.of(listenPort, self.raft().port(), httpPort, failover.port()));
+        if (outer.isOn() && !takeOverFrom.isEmpty() && Files.notExists(NodeConfig.takeoverRecord(dataDirectory))) {
+            throw values.fault(
+                    "the outer port would serve incomplete routes during a takeover; remove raft.outerPort until that"
+                            + " has ended, or remove raft.takeOverFrom if the takeover is over",
+                    Settings.TAKE_OVER_FROM,
+                    Settings.OUTER_PORT);
+        }
         EffectiveValues effective = values.effective();
         return new NodeConfig(
                 clusterId,

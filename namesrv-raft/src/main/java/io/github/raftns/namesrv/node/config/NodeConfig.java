@@ -94,6 +94,11 @@ public record NodeConfig(
         }
     }
 
+    /** Returns the file with which a node ignores {@code raft.takeOverFrom}, because its takeover has ended. */
+    public static Path takeoverRecord(Path dataDirectory) {
+        return dataDirectory.resolve("taken-over");
+    }
+
     /**
      * Holds the thresholds of a node's checks of its own health.
      *

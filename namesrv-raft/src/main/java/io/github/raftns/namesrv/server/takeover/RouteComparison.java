@@ -7,7 +7,9 @@ import io.github.raftns.rpc.codec.TopicListBody;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.model.ReportedTopic;
@@ -17,10 +19,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -29,7 +33,8 @@ import java.util.stream.Gatherers;
  *
  * <p>A stock server does not list its wipes, and its routes alone do not tell a wiped broker from a read-only one. So a
  * broker name counts as wiped if most of the topics that its master reports as writable are closed there. Some may be
- * open, because a topic that is registered alone after the wipe keeps its permission.
+ * open, because a topic that is registered alone after the wipe keeps its permission. A server that lacks
+ * the master closes the topics by itself, so its routes say nothing about a wipe.
  *
  * <p>It blocks, and belongs to the takeover's thread.
  */
@@ -38,12 +43,17 @@ final class RouteComparison {
 
     private final StockServers.Server stock;
     private final Supplier<RouteView> views;
+    private final Set<BrokerName> withMasterAtStock;
     private final SortedSet<TopicName> missing = new TreeSet<>();
     private final Map<BrokerName, Integer> closedMinusOpen = new HashMap<>();
 
     RouteComparison(StockServers.Server stock, Supplier<RouteView> views) {
         this.stock = stock;
         this.views = views;
+        this.withMasterAtStock = stock.groups().stream()
+                .filter(group -> group.addresses().containsKey(BrokerId.MASTER))
+                .map(RouteGroup::name)
+                .collect(Collectors.toSet());
     }
 
     /** Compares all topics of the stock server, and returns false if it does not list them, as it can be set to. */
@@ -84,13 +94,14 @@ final class RouteComparison {
             BrokerName broker = queues.broker();
             if (after.topic(broker, topic) == null) {
                 missing.add(topic);
-            } else if (isWritable(before, broker, topic) && isWritable(after, broker, topic)) {
+            } else if (withMasterAtStock.contains(broker)
+                    && isWritable(before, broker, topic)
+                    && isWritable(after, broker, topic)) {
                 closedMinusOpen.merge(broker, queues.permission().isWritable() ? -1 : 1, Integer::sum);
             }
         }
     }
 
-    /** Without a master, stock closes the topics by itself. */
     private static boolean isWritable(RouteView view, BrokerName broker, TopicName topic) {
         GroupView group = view.group(broker);
         ReportedTopic reported = view.topic(broker, topic);
@@ -105,11 +116,9 @@ final class RouteComparison {
         return missing;
     }
 
-    /** Returns the broker names that are wiped at the stock server, and not here. */
-    List<BrokerName> wiped() {
+    /** Says for each broker name that is writable here whether it is wiped at the stock server, if that shows. */
+    Map<BrokerName, Boolean> wiped() {
         return closedMinusOpen.entrySet().stream()
-                .filter(broker -> broker.getValue() > 0)
-                .map(Map.Entry::getKey)
-                .toList();
+                .collect(Collectors.toMap(Map.Entry::getKey, broker -> broker.getValue() > 0));
     }
 }

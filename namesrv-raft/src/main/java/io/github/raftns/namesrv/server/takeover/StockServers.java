@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -42,12 +43,17 @@ final class StockServers implements AutoCloseable {
         CompletableFuture<IncomingResponse> send(int code, Map<String, String> fields) {
             return connection.send(OutgoingRequest.of(code, new TreeMap<>(fields)), TIMEOUT);
         }
+
+        int brokerCount() {
+            return groups.stream().mapToInt(group -> group.addresses().size()).sum();
+        }
     }
 
     private final List<HostPort> addresses;
     private final List<RpcClient> clients;
     private final Supplier<CompletableFuture<Void>> tlsPrepared;
     private volatile List<Server> answering = List.of();
+    private volatile List<Server> withMostBrokers = List.of();
 
     /** @param clients each further one is tried if the server hangs up on the one before, as it does to enforce TLS */
     StockServers(List<HostPort> addresses, List<RpcClient> clients, Supplier<CompletableFuture<Void>> tlsPrepared) {
@@ -56,13 +62,13 @@ final class StockServers implements AutoCloseable {
         this.tlsPrepared = tlsPrepared;
     }
 
-    /** Returns the servers that answered the last {@link #refresh}, in the order of their addresses. */
+    /** Returns the servers of the last {@link #refresh} that any has answered, in the order of their addresses. */
     List<Server> answering() {
         return answering;
     }
 
-    /** Asks all addresses for their brokers, waits for the replies, and returns why some do not count. */
-    List<String> refresh() {
+    /** Asks all addresses for their brokers, waits for the replies, and returns the reasons if none counts. */
+    Optional<String> refresh() {
         Map<HostPort, CompletableFuture<Server>> replies = new LinkedHashMap<>();
         for (HostPort address : addresses) {
             replies.put(
@@ -83,8 +89,14 @@ final class StockServers implements AutoCloseable {
                 problems.add(address + ": " + Futures.cause(failed).getMessage());
             }
         });
+        if (found.isEmpty()) {
+            return Optional.of("no stock NameServer of raft.takeOverFrom answers: " + String.join("; ", problems));
+        }
+        int most = found.stream().mapToInt(Server::brokerCount).max().orElseThrow();
         answering = List.copyOf(found);
-        return problems;
+        withMostBrokers =
+                found.stream().filter(server -> server.brokerCount() == most).toList();
+        return Optional.empty();
     }
 
     private CompletableFuture<Server> connect(HostPort address, int client) {
@@ -127,14 +139,15 @@ final class StockServers implements AutoCloseable {
     }
 
     /**
-     * Sends a read to all servers, so that one which hangs or has just restarted does no harm.
+     * Sends a read to the servers that list the most brokers, because one that has just restarted gives empty listings
+     * and partial routes. It goes to all of those, so that one which hangs does no harm.
      *
      * @return the first success, or else any reply once all have answered or timed out; fails if none has answered
      */
     @SuppressWarnings("FutureReturnValueIgnored") // each of these stages only completes the result
     CompletableFuture<IncomingResponse> ask(OutgoingRequest request, Duration timeout) {
         CompletableFuture<IncomingResponse> result = new CompletableFuture<>();
-        List<CompletableFuture<IncomingResponse>> replies = answering.stream()
+        List<CompletableFuture<IncomingResponse>> replies = withMostBrokers.stream()
                 .map(server -> server.connection().send(request, timeout).thenApply(reply -> {
                     if (reply.isSuccess()) {
                         result.complete(reply);

@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Every broker and every route that they list has been registered here. Their wipes are copied first.
  *   <li>Time is up, so what is still missing would be missing on a restarted stock server too.
- *   <li>None of them answers.
+ *   <li>None of them has answered for 5 s. Meanwhile a lookup gets no answer.
  * </ul>
  *
  * <p>Any thread may call it. The work runs on a thread of its own.
@@ -109,12 +109,13 @@ public final class Takeover implements RequestRelay, AutoCloseable {
      * Begins the takeover. The node must lead its cluster.
      *
      * @param namespaces those whose items are copied beside the order configuration; stock cannot list its own
+     * @param isRestart whether the node may have begun before; a first start does not wait for a stock server
      * @return completes when the port may open, and fails on a fault before that
      */
-    public CompletionStage<Void> start(Set<String> namespaces) {
+    public CompletionStage<Void> start(Set<String> namespaces, boolean isRestart) {
         CompletableFuture<Void> mayOpen = new CompletableFuture<>();
         DaemonThreads.named("raftns-takeover")
-                .newThread(() -> run(namespaces, mayOpen))
+                .newThread(() -> run(namespaces, isRestart, mayOpen))
                 .start();
         return mayOpen;
     }
@@ -138,9 +139,9 @@ public final class Takeover implements RequestRelay, AutoCloseable {
     }
 
     @SuppressWarnings("IllegalCatch") // after a bug, the node must neither relay nor keep its port closed for ever
-    private void run(Set<String> namespaces, CompletableFuture<Void> mayOpen) {
+    private void run(Set<String> namespaces, boolean isRestart, CompletableFuture<Void> mayOpen) {
         try {
-            Optional<String> shortfall = whyNoneAnswers();
+            Optional<String> shortfall = isRestart ? awaitAnyAnswer() : servers.refresh();
             if (shortfall.isEmpty()) {
                 copyItems(namespaces);
                 waitingFor = Optional.of("the brokers");
@@ -165,11 +166,16 @@ public final class Takeover implements RequestRelay, AutoCloseable {
         }
     }
 
-    private Optional<String> whyNoneAnswers() {
-        List<String> problems = servers.refresh();
-        return servers.answering().isEmpty()
-                ? Optional.of("no stock NameServer of raft.takeOverFrom answers: " + String.join("; ", problems))
-                : Optional.empty();
+    /** Asks the stock servers until one answers, and returns the reasons once all have failed for their timeout. */
+    private Optional<String> awaitAnyAnswer() throws InterruptedException {
+        long startNanos = ports.clock().nanoTime();
+        Optional<String> silence = servers.refresh();
+        while (silence.isPresent()
+                && ports.clock().nanoTime() - startNanos < StockServers.TIMEOUT.toNanos()
+                && !closed.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+            silence = servers.refresh();
+        }
+        return silence;
     }
 
     private String stockAddresses() {
@@ -216,7 +222,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
         long startNanos = ports.clock().nanoTime();
         long brokerMissedNanos = startNanos;
         while (!closed.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-            Optional<String> silence = whyNoneAnswers();
+            Optional<String> silence = awaitAnyAnswer();
             if (silence.isPresent()) {
                 return silence;
             }
@@ -254,11 +260,11 @@ public final class Takeover implements RequestRelay, AutoCloseable {
     /**
      * Returns what is missing here, and copies the wipes if that is nothing or the time is up. A broker's first
      * registration may have only a part of its topics. All topics are compared again only once those that were
-     * missing have come.
+     * missing have come. A wipe is not copied if another stock server shows the broker as open.
      */
     private Optional<String> compareRoutes(boolean isTimeUp) {
         SortedSet<TopicName> missing = new TreeSet<>();
-        SortedSet<BrokerName> wiped = new TreeSet<>();
+        SortedMap<BrokerName, Boolean> wiped = new TreeMap<>();
         List<String> problems = new ArrayList<>();
         for (StockServers.Server server : servers.answering()) {
             RouteComparison known = new RouteComparison(server, ports.views());
@@ -274,14 +280,15 @@ public final class Takeover implements RequestRelay, AutoCloseable {
             }
             missing.addAll(known.missing());
             missing.addAll(all.missing());
-            wiped.addAll(all.wiped());
+            all.wiped().forEach((broker, isWiped) -> wiped.merge(broker, isWiped, Boolean::logicalAnd));
         }
         missingTopics = missing;
         Optional<String> lacking = listed(missing)
                 .map(topics -> "the routes of " + topics)
                 .or(() -> problems.stream().findFirst());
         if (lacking.isEmpty() || isTimeUp) {
-            write(wiped.stream()
+            write(wiped.keySet().stream()
+                    .filter(wiped::get)
                     .<Command>map(broker -> new ChangePermission(
                             broker, false, ports.wallClock().millis()))
                     .toList());

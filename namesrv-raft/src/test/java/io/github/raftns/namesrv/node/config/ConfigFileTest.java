@@ -59,6 +59,20 @@ class ConfigFileTest {
     }
 
     @Test
+    void anOuterPortIsRefusedUntilTheTakeoverHasEnded() throws Exception {
+        Path data = directory.resolve("data");
+        Path file = file(THREE_NODES.replace("/tmp/raftns-two", data.toString())
+                + "raft.takeOverFrom=127.0.0.1:9876\nraft.outerPort=7000\n");
+
+        assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
+                .hasMessageContaining("remove raft.outerPort");
+
+        Files.createFile(NodeConfig.takeoverRecord(Files.createDirectories(data)));
+        assertThat(ConfigFile.read(file, directory, new Properties()).outer().isOn())
+                .isTrue();
+    }
+
+    @Test
     void aBindAddressWithAPortIsRefusedAndAnIpv6LiteralIsNot() throws Exception {
         for (String withPort : List.of("127.0.0.1:19877", "[::1]:19877")) {
             Path file = file(THREE_NODES + "raft.bindAddress=" + withPort + "\n");
