@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -204,6 +205,36 @@ class NsBackupIT {
 
         assertThat(keep(2).err()).hasLineCount(1).contains("is not a directory");
         assertThat(cluster.node(1).adminRequests).singleElement().matches(AdminRequest::hasExpectBackups);
+    }
+
+    @Test
+    void aClusterThatCannotRecordThatBackupsAreDueStillGivesOne() throws Exception {
+        byte[] backup = ofFormatOne(CLUSTER, 1, 1);
+        cluster.node(1).admin = request -> request.hasExpectBackups()
+                ? AdminReply.newBuilder().setResult(AdminResult.UNAVAILABLE).build()
+                : serving(backup, backup.length).apply(request);
+
+        Ns ns = Ns.ask(List.of(cluster.node(1)), "backup", "--keep", "1", "--wait", "1s", series().toString());
+
+        assertThat(ns.code()).as(ns.err()).isZero();
+        assertThat(ns.err()).contains("warning: the cluster has not recorded that backups are due");
+        assertThat(daysKept()).containsExactly(1);
+    }
+
+    @Test
+    void theTemporaryFileOfAKilledRunIsDeletedOnceItIsADayOld() throws Exception {
+        Files.createDirectory(series());
+        Path recent = Files.createFile(series().resolve(".ns-backup-1.tmp"));
+        Path old = Files.setLastModifiedTime(
+                Files.createFile(series().resolve(".ns-backup-2.tmp")), FileTime.fromMillis(0));
+        Path foreign =
+                Files.setLastModifiedTime(Files.createFile(series().resolve("notes.tmp")), FileTime.fromMillis(0));
+
+        keep(1, CLUSTER, 1, 1);
+
+        assertThat(old).doesNotExist();
+        assertThat(recent).exists();
+        assertThat(foreign).exists();
     }
 
     @ParameterizedTest

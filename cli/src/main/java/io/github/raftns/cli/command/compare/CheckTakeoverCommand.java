@@ -5,6 +5,7 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.status.StatusCommand;
+import io.github.raftns.cli.node.FailureKind;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;
@@ -50,9 +51,11 @@ public final class CheckTakeoverCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         List<HostPort> addresses = ns.addresses().stream().distinct().toList();
         if (addresses.size() < 2) {
-            throw new CliFailure("a takeover needs at least two NameServers, and only " + addresses.getFirst()
-                    + " is given; give the brokers' whole namesrvAddr, or migrate to new hosts as described in"
-                    + " docs/operations/migration.md");
+            throw new CliFailure(
+                    FailureKind.USAGE,
+                    "a takeover needs at least two NameServers, and only " + addresses.getFirst()
+                            + " is given; give the brokers' whole namesrvAddr, or migrate to new hosts as described in"
+                            + " docs/operations/migration.md");
         }
         TakeoverCheck check;
         try (Nodes nodes = ns.connect()) {

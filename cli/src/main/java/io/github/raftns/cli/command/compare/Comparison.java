@@ -3,16 +3,14 @@ package io.github.raftns.cli.command.compare;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.kv.OwnNamespaces;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;
 import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.rpc.model.BackupItems;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.model.MasterOrder;
-import io.github.raftns.rpc.model.UnorderedTopics;
 import io.github.raftns.rpc.wire.RegisteredBrokers;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
@@ -86,10 +84,8 @@ final class Comparison {
 
     /** Returns the namespaces to compare: the named ones, and the node's without those that mean nothing to stock. */
     static List<KvNamespace> namespaces(Nodes nodes, HostPort node, List<KvNamespace> named) throws CliFailure {
-        Stream<KvNamespace> ofNode = nodes.kvNamespaces(node).stream()
-                .filter(namespace -> !namespace.equals(UnorderedTopics.NAMESPACE)
-                        && !namespace.equals(MasterOrder.NAMESPACE)
-                        && !namespace.equals(BackupItems.NAMESPACE));
+        Stream<KvNamespace> ofNode =
+                nodes.kvNamespaces(node).stream().filter(namespace -> !OwnNamespaces.contains(namespace));
         return Stream.concat(Stream.concat(Stream.of(KvNamespace.ORDER_TOPIC_CONFIG), named.stream()), ofNode)
                 .distinct()
                 .toList();

@@ -18,8 +18,12 @@ import io.github.raftns.rpc.model.KvNamespace;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,7 +37,7 @@ import tools.jackson.core.json.JsonWriteFeature;
 /** Implements {@code ns export-kv}, which writes the key-value items into a file for a stock NameServer. */
 @Command(
         name = "export-kv",
-        description = "Writes all key-value items (order topics too) as the kvConfig.json of a stock NameServer.",
+        description = "Writes the key-value items (order topics too) as the kvConfig.json of a stock NameServer.",
         footer = "  ns export-kv kvConfig.json --force")
 public final class ExportKvCommand implements Callable<Integer> {
     @ParentCommand
@@ -44,7 +48,10 @@ public final class ExportKvCommand implements Callable<Integer> {
             description = "The file; stock's default is ~/namesrv/kvConfig.json, its property kvConfigPath.")
     private Path file;
 
-    @Option(names = "--force", description = "Replace the content of an existing file, which keeps its owner.")
+    @Option(
+            names = "--force",
+            description = "Replace the content of an existing file, which keeps its owner."
+                    + " Differing content is first copied to FILE.before-export.")
     private boolean force;
 
     ExportKvCommand() {}
@@ -74,8 +81,11 @@ public final class ExportKvCommand implements Callable<Integer> {
 
     private static Map<String, EncodedBody> tables(NodeConnection node) throws CallFailed {
         Map<String, EncodedBody> tables = new TreeMap<>();
-        for (String namespace : node.kvNamespaces().getNamesList()) {
-            node.kvTable(new KvNamespace(namespace)).ifPresent(table -> tables.put(namespace, table));
+        for (String name : node.kvNamespaces().getNamesList()) {
+            KvNamespace namespace = new KvNamespace(name);
+            if (!OwnNamespaces.contains(namespace)) {
+                node.kvTable(namespace).ifPresent(table -> tables.put(name, table));
+            }
         }
         return tables;
     }
@@ -99,15 +109,51 @@ public final class ExportKvCommand implements Callable<Integer> {
                 .with(JsonWriteFeature.ESCAPE_NON_ASCII)
                 .writeValueAsBytes(items);
         try {
-            if (force) {
+            if (force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                saveUnlessEqual(content);
                 Files.write(file, content);
             } else {
-                Files.write(file, content, StandardOpenOption.CREATE_NEW);
+                createParents(file.toAbsolutePath());
+                inheritOwner(Files.write(file, content, StandardOpenOption.CREATE_NEW));
             }
         } catch (FileAlreadyExistsException exists) {
             throw new CliFailure(file + " exists; name another file, or replace it with --force");
         } catch (IOException failed) {
             throw new CliFailure(file + " cannot be written: " + FileProblems.text(failed));
+        }
+    }
+
+    /** The file may be the only copy of items that were never imported. */
+    private void saveUnlessEqual(byte[] content) throws CliFailure, IOException {
+        if (!Files.isRegularFile(file) || Arrays.equals(Files.readAllBytes(file), content)) {
+            return;
+        }
+        Path copy = file.resolveSibling(file.getFileName() + ".before-export");
+        try {
+            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        } catch (IOException failed) {
+            throw new CliFailure(
+                    file + " is unchanged, because it cannot be copied to " + copy + ": " + FileProblems.text(failed));
+        }
+        ns.note("the former content is in " + copy);
+    }
+
+    /** A stock server that has never had an item has no directory for its file. */
+    private static void createParents(Path absolute) throws IOException {
+        Path parent = absolute.getParent();
+        if (parent != null && Files.notExists(parent, LinkOption.NOFOLLOW_LINKS)) {
+            createParents(parent);
+            inheritOwner(Files.createDirectory(parent));
+        }
+    }
+
+    /** Gives what root has created to the owner of its directory, since the stock server must write there later. */
+    private static void inheritOwner(Path created) {
+        try {
+            Files.getFileAttributeView(created, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setOwner(Files.getOwner(created.toAbsolutePath().getParent()));
+        } catch (IOException notPermitted) {
+            // Only root may give a file away, so any other caller keeps it.
         }
     }
 }

@@ -100,18 +100,12 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void addToSeries() throws CliFailure, IOException {
+        // This comes first, so that a job which never gets to write its file raises the alert too.
+        expectBackups();
         try (AdminCaller caller = admin.open()) {
-            // This comes first, so that a job which never gets to write its file raises the alert too.
-            AdminReply expecting = caller.call(AdminRequest.newBuilder()
-                            .setExpectBackups(ExpectBackups.getDefaultInstance())
-                            .build())
-                    .reply();
-            if (expecting.getResult() != AdminResult.DONE) {
-                admin.ns()
-                        .note("warning: the cluster has not recorded that backups are due: " + expecting.getMessage());
-            }
             BackupSeries series = BackupSeries.in(path, admin.ns()::note);
             try (BackupTarget target = BackupTarget.in(path, false)) {
+                target.deleteAbandoned(admin.ns()::note);
                 AdminCaller.Outcome source = fetch(caller, target);
                 BackupSeries.Backup written = series.read(target.temporary())
                         .orElseThrow(() -> new CliFailure(source.node()
@@ -120,6 +114,19 @@ public final class BackupCommand implements Callable<Integer> {
                 recordWritten(caller);
                 print(written.file(), source, series.deleteOlder(written, keep));
             }
+        }
+    }
+
+    /** A failure is only a warning. The request has a caller of its own, so that the backup keeps all its time. */
+    private void expectBackups() throws CliFailure {
+        AdminCaller caller = admin.open();
+        try (caller) {
+            caller.call(AdminRequest.newBuilder()
+                            .setExpectBackups(ExpectBackups.getDefaultInstance())
+                            .build())
+                    .done();
+        } catch (CliFailure failed) {
+            admin.ns().note("warning: the cluster has not recorded that backups are due: " + failed.getMessage());
         }
     }
 

@@ -1,11 +1,13 @@
 package io.github.raftns.cli.command.manage;
 
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FileProblems;
 import io.github.raftns.rpc.model.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,6 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
 
 /**
  * Collects a backup in a temporary file beside its destination, and renames the file once it is complete, verified and
@@ -20,6 +25,10 @@ import java.security.MessageDigest;
  */
 public final class BackupTarget implements AutoCloseable {
     static final int CHECKSUM_BYTES = 32;
+
+    private static final String PREFIX = ".ns-backup-";
+    private static final String SUFFIX = ".tmp";
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
     private final Path temporary;
     private final FileChannel channel;
@@ -51,10 +60,29 @@ public final class BackupTarget implements AutoCloseable {
 
     /** Begins a backup whose name in this directory is not known yet. */
     static BackupTarget in(Path directory, boolean replace) throws IOException {
-        Path temporary = Files.createTempFile(directory, ".ns-backup-", ".tmp");
+        Path temporary = Files.createTempFile(directory, PREFIX, SUFFIX);
         // SIGINT and SIGTERM end the process without closing anything.
         temporary.toFile().deleteOnExit();
         return new BackupTarget(temporary, replace);
+    }
+
+    /**
+     * Deletes the temporary files that killed runs have left in this directory. Their age is measured against this
+     * run's own file, because the directory may be on a host with another clock.
+     */
+    void deleteAbandoned(Consumer<String> warnings) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(temporary.getParent(), PREFIX + "*" + SUFFIX)) {
+            Instant limit = Files.getLastModifiedTime(temporary).toInstant().minus(ABANDONED_AFTER);
+            for (Path file : files) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                        && Files.getLastModifiedTime(file).toInstant().isBefore(limit)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException failed) {
+            warnings.accept("warning: the old " + PREFIX + "*" + SUFFIX + " files in " + temporary.getParent()
+                    + " cannot be deleted: " + FileProblems.text(failed));
+        }
     }
 
     /** Discards what was written, and expects a backup of the given length. */

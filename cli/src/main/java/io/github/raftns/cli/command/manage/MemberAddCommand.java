@@ -79,8 +79,8 @@ final class MemberAddCommand implements Callable<Integer> {
                 isInPod
                         ? "Start its pod on an empty volume. With the Helm chart, which sets these, raise 'replicas' and upgrade."
                         : "Put them in a file, set raft.dataDir to an empty directory, copy the other nodes' cluster.pem beside that file, and run 'mqnamesrv -c <FILE>' on its host.");
-        ns.print("Add " + member.remotingAddress()
-                + " to namesrvAddr of brokers and clients, which do not discover members.");
+        ns.print("If the namesrvAddr of brokers and clients lacks " + member.remotingAddress()
+                + ", add it there, because they do not discover members.");
         if (!isInPod) {
             ns.print("Also add the node to raft.peers in the other nodes' files. They need no restart for that.");
         }
