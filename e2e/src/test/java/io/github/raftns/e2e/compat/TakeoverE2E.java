@@ -60,6 +60,9 @@ final class TakeoverE2E {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
 
+    /** This is three times as long as an address is usually down on a loaded machine. */
+    private static final Duration OUTAGE_MAX = Duration.ofSeconds(45);
+
     private final Lab lab = Lab.open("takeover", Duration.ofMinutes(15));
     private final List<StockApplication> applications = new ArrayList<>();
     private TakeoverHosts hosts;
@@ -228,8 +231,12 @@ final class TakeoverE2E {
         }
     }
 
-    /** A producer may fail only if it starts while an address is down, and not for want of a route. */
+    /** A producer may fail only if it starts during the few seconds of an outage, and not for want of a route. */
     private void requireNoWrongAnswerSince(long millis) {
+        assertThat(hosts.outages())
+                .extracting(down -> Duration.ofMillis(down.untilMillis() - down.fromMillis()))
+                .hasSameSizeAs(hosts.addresses())
+                .allSatisfy(length -> assertThat(length).isLessThan(OUTAGE_MAX));
         List<Send> sends = sendsSince(millis);
         assertThat(sends).filteredOn(send -> send.topic().equals(PAYMENTS)).isNotEmpty();
         assertThat(sends).filteredOn(Send::failed).allSatisfy(send -> {

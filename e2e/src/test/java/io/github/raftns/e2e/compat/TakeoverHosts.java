@@ -8,6 +8,7 @@ import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.rpc.model.HostPort;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +31,7 @@ final class TakeoverHosts {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(6);
     private static final String COPY_OF_ITEMS = "/etc/raftns/kvConfig.json";
+    private static final String CLUSTER_KEY = "/etc/raftns/cluster.pem";
 
     /** Says from when until when an address was down, by the wall clock. */
     record Outage(long fromMillis, long untilMillis) {}
@@ -95,11 +96,17 @@ final class TakeoverHosts {
 
     private void follow(String heading, int host) throws IOException, InterruptedException {
         for (String written : Page.MIGRATION.indentedLines(heading)) {
+            if (written.matches("(bin/ns|install|systemctl) .*") && !written.endsWith("check-takeover --wait 5m")) {
+                assertThat(written)
+                        .as("a command whose failure must end its block")
+                        .contains(" &&");
+            }
             boolean isSkipped = (written.endsWith("# not for the last node") && host == 1)
                     || (written.matches("(install|bin/ns import-kv) .*") && Files.notExists(items(host)));
             if (!isSkipped) {
                 run(
                         written.replaceFirst(" +# .*", "")
+                                .replaceFirst(" &&$", "")
                                 .replace("nodeId=2", "nodeId=" + host)
                                 .replace("add 2=ns2", "add " + host + "=ns" + host)
                                 .replace("remove 3", "remove " + host),
@@ -112,6 +119,7 @@ final class TakeoverHosts {
         switch (line) {
             case "KV=/home/rocketmq/namesrv/kvConfig.json" -> {}
             case "install -o raftns -m 400 \"$KV\" " + COPY_OF_ITEMS -> Files.copy(items(host), copyOfItems(host));
+            case "bin/mqnamesrv -c /etc/raftns/node.properties -p > /dev/null" -> checkFile(host);
             case "systemctl disable --now rocketmq-namesrv" -> {
                 downSinceMillis = System.currentTimeMillis();
                 stock.get(host - 1).process().terminate(START_TIMEOUT);
@@ -134,6 +142,7 @@ final class TakeoverHosts {
             ChildExit exit = ns(Stream.of(line.split(" ", -1))
                     .skip(1)
                     .map(word -> word.replace("\"$KV\"", items(host).toString()))
+                    .map(word -> word.equals(CLUSTER_KEY) ? clusterKey().toString() : word)
                     .toArray(String[]::new));
             assertThat(exit.code())
                     .as("%s on ns%s: %s", line, host, exit.output())
@@ -155,15 +164,41 @@ final class TakeoverHosts {
         return own.replace("PUT-A-NEW-UUID-HERE", clusterId.toString());
     }
 
-    private void startNode(int host) throws InterruptedException {
-        Path home = lab.directory("ns" + host);
-        Map<String, String> file = nodeFile.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        setting -> setting.getValue()
-                                .replace("/var/lib/raftns", home.resolve("data").toString())
-                                .replace(COPY_OF_ITEMS, copyOfItems(host).toString())));
-        nodes.put(host, RaftnsNode.start(lab, clusterId, ports.get(host - 1), ports, file, List.of()));
+    /** Returns the keys of the host's stock file, if it has one, with those of the page. */
+    private Map<String, String> settings(int host) throws IOException {
+        Map<String, String> settings = new TreeMap<>();
+        if (host <= stock.size()) {
+            Files.readAllLines(stock.get(host - 1).home().resolve("namesrv.properties")).stream()
+                    .filter(line -> !line.isBlank())
+                    .map(line -> line.split("=", 2))
+                    .forEach(setting -> settings.put(setting[0], setting[1]));
+        }
+        Path data = lab.directory("ns" + host).resolve("data");
+        nodeFile.forEach((key, value) -> settings.put(
+                key,
+                value.replace("/var/lib/raftns", data.toString())
+                        .replace(COPY_OF_ITEMS, copyOfItems(host).toString())));
+        return settings;
+    }
+
+    private void checkFile(int host) throws IOException, InterruptedException {
+        Map<String, String> settings = settings(host);
+        // The default is 20000 above the lab's port, which may be no port at all.
+        settings.put("raft.httpPort", Integer.toString(ports.get(host - 1).httpPort()));
+        Path file = PropertiesFile.write(lab.directory("ns" + host).resolve("node.properties"), settings);
+        ChildExit exit =
+                runToEnd("check-file", "io.github.raftns.namesrv.node.NodeMain", List.of("-c", file.toString(), "-p"));
+        assertThat(exit.code()).as(exit.output()).isZero();
+        assertThat(exit.output()).doesNotContain("mqnamesrv: error");
+    }
+
+    /** All hosts have the same key. */
+    private Path clusterKey() {
+        return node(1).home().resolve("cluster.pem");
+    }
+
+    private void startNode(int host) throws IOException, InterruptedException {
+        nodes.put(host, RaftnsNode.start(lab, clusterId, ports.get(host - 1), ports, settings(host), List.of()));
         node(host)
                 .process()
                 .current()
@@ -180,15 +215,19 @@ final class TakeoverHosts {
 
     /** Runs {@code ns} with the page's variable, and a timeout that suits a loaded machine. */
     ChildExit ns(String... words) throws InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.addAll(List.of("--timeout", "10s"));
+        return runToEnd("ns-" + words[0], "io.github.raftns.cli.NsMain", arguments);
+    }
+
+    private ChildExit runToEnd(String name, String mainClass, List<String> arguments) throws InterruptedException {
         Path home = lab.directory("operator");
         List<String> flags = new ArrayList<>(TestJvm.productFlags());
         flags.addAll(List.of("-Xmx128m", "-Duser.home=" + home));
-        List<String> arguments = new ArrayList<>(List.of(words));
-        arguments.addAll(List.of("--timeout", "10s"));
         ChildProcess child = lab.start(
-                "ns-" + words[0],
+                name,
                 home,
-                new JavaProgram(TestJvm.classPath(), flags, "io.github.raftns.cli.NsMain", arguments),
+                new JavaProgram(TestJvm.classPath(), flags, mainClass, arguments),
                 Map.of("NAMESRV_ADDR", nameServers));
         int code = child.awaitExit(COMMAND_TIMEOUT);
         return new ChildExit(code, String.join("\n", child.output().lines()));
