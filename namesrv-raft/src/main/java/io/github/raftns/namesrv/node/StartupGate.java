@@ -40,6 +40,7 @@ final class StartupGate {
     private final NodeAssembly parts;
     private final RemotingPort port;
     private final AtomicReference<String> waitingFor = new AtomicReference<>("no leader has been heard yet");
+    private volatile boolean isStaleStartRefused;
 
     StartupGate(NodeAssembly parts, RemotingPort port) {
         this.parts = parts;
@@ -48,6 +49,13 @@ final class StartupGate {
 
     /** Returns why the port is not open yet, as {@code /readyz} shows it. */
     String waitingFor() {
+        return isStaleStartRefused
+                ? whyNotCaughtUp() + "; the port stays closed, because the takeover has not ended and routes may be"
+                        + " missing; to serve them anyway, remove raft.takeOverFrom and restart"
+                : whyNotCaughtUp();
+    }
+
+    private String whyNotCaughtUp() {
         LifecycleStatus status = parts.memberState.status();
         if (!status.isActiveMember()) {
             return status.waitingFor();
@@ -126,8 +134,7 @@ final class StartupGate {
             if (!decision.serve()) {
                 waitingFor.set(decision.why());
             } else if (mayTakeOver && parts.members.membership().members().size() == 1) {
-                waitingFor.set(decision.why() + "; the takeover has not ended, so routes may be missing here;"
-                        + " to serve them anyway, remove raft.takeOverFrom");
+                isStaleStartRefused = true;
             } else {
                 port.openAfter(CompletableFuture.completedFuture(null), decision.why());
             }
