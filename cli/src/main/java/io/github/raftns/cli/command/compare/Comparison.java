@@ -3,7 +3,6 @@ package io.github.raftns.cli.command.compare;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
-import io.github.raftns.cli.command.kv.OwnNamespaces;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.InFlight;

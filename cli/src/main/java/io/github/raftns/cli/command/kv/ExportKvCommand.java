@@ -7,6 +7,7 @@ import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.compare.OwnNamespaces;
 import io.github.raftns.cli.node.Answer;
 import io.github.raftns.cli.node.CallFailed;
 import io.github.raftns.cli.node.NodeConnection;

@@ -1,4 +1,4 @@
-package io.github.raftns.cli.command.kv;
+package io.github.raftns.cli.command.compare;
 
 import io.github.raftns.rpc.model.BackupItems;
 import io.github.raftns.rpc.model.KvNamespace;
