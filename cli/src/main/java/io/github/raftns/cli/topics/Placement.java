@@ -81,7 +81,7 @@ public final class Placement {
                         OrderQueues.parse(route.orderConfiguration()).keySet();
                 isNamed = name -> names.contains(name.value());
             } else if (!route.mappings().isEmpty()) {
-                isNamed = route.mappings()::containsKey;
+                isNamed = name -> route.mappings().containsKey(name);
             } else {
                 return Optional.empty();
             }

@@ -303,9 +303,9 @@ class SpreadPlannerTest {
                 brokers,
                 new TreeMap<>(Map.of(
                         topic,
-                        new Placement.Holders(holders, Set.of(), holders, false),
+                        new Placement.Holders(holders, Set.of(), holders, Optional.empty(), false),
                         new TopicName("other"),
-                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), Set.of(), false))),
+                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), Set.of(), Optional.empty(), false))),
                 Set.of());
     }
 
