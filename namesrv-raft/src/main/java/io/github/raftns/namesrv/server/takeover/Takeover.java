@@ -288,7 +288,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
                 .or(() -> problems.stream().findFirst());
         if (lacking.isEmpty() || isTimeUp) {
             write(wiped.keySet().stream()
-                    .filter(wiped::get)
+                    .filter(name -> wiped.get(name))
                     .<Command>map(broker -> new ChangePermission(
                             broker, false, ports.wallClock().millis()))
                     .toList());
