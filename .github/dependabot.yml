@@ -8,7 +8,7 @@ updates:
     groups:
       build:
         patterns: ["*-plugin", "org.junit*", "org.assertj:*", "org.awaitility:*", "com.tngtech.archunit:*"]
-    # docs/decisions/0001-dependencies.md gives the reasons.
+    # docs/design/decisions/0001-dependencies.md gives the reasons.
     ignore:
       - { dependency-name: "com.alipay.sofa:hessian", versions: ["[4,)"] }
       - { dependency-name: "org.springframework.boot:*", versions: ["[3,)"] }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that each test in {@code docs/reference/guarantee-tests.md} exists and runs in the tier that the page names.
+ * Checks that each test in {@code docs/design/guarantee-tests.md} exists and runs in the tier that the page names.
  * It reads sources, because the tests of other modules are not on this class path.
  */
 final class GuaranteeTestsPageTest {
@@ -27,7 +27,7 @@ final class GuaranteeTestsPageTest {
 
     @Test
     void everyNamedTestExistsAndRunsInItsTier() throws IOException {
-        Path page = TestJvm.projectDirectory().resolve("docs/reference/guarantee-tests.md");
+        Path page = TestJvm.projectDirectory().resolve("docs/design/guarantee-tests.md");
         List<String> rows = Files.readString(page)
                 .lines()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| guarantee |"))

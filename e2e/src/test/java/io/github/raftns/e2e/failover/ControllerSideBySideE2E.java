@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Sends the same random requests to a stock controller and to a node, and compares codes, fields and bodies. It leaves
- * out the requests that docs/reference/wire-protocol.md lists as answered differently.
+ * out the requests that docs/design/wire-protocol.md lists as answered differently.
  */
 @Tag(Group.COMPAT)
 @Timeout(600)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a copy of {@code tools/test-group} with a Maven that prints its arguments and copies prepared reports. */
 class TestGroupScriptIT {
-    private static final String PAGE = "docs/reference/guarantee-tests.md";
+    private static final String PAGE = "docs/design/guarantee-tests.md";
     private static final String REPEATED = "These cases passed only when repeated:";
 
     @TempDir

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Computes the two signatures that {@code docs/reference/wire-protocol.md} describes, in Base64. */
+/** Computes the two signatures that {@code docs/design/wire-protocol.md} describes, in Base64. */
 final class Signatures {
 
     static final String STOCK_FIELD = "Signature";

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Writes and reads one topic of a {@link PackedBucket}, in protobuf's encodings but without tags. These bytes are
- * stored, and docs/reference/log-format.md describes them. Stateless.
+ * stored, and docs/design/log-format.md describes them. Stateless.
  */
 final class TopicRecord {
     private static final int NUMBERS = 4;

@@ -40,7 +40,7 @@ final class BackupSeries {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    // The layout of format 1, from docs/reference/backup-format.md.
+    // The layout of format 1, from docs/design/backup-format.md.
     private static final int FORMAT_AT = 8;
     private static final int CLUSTER_AT = 16;
     private static final int HISTORY_AT = 32;

@@ -40,7 +40,7 @@ import java.util.zip.ZipException;
 
 /**
  * Writes and reads a backup: one file with a header, the state's rows and a checksum, which does not depend on the
- * storage engine. {@code docs/reference/backup-format.md} gives the layout. Any thread; the methods block, and hold one
+ * storage engine. {@code docs/design/backup-format.md} gives the layout. Any thread; the methods block, and hold one
  * row in memory at a time.
  */
 public final class BackupFile {

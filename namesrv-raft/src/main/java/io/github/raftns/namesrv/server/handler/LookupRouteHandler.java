@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * <p>It never replies with an error, since a stock producer without a cached route reacts to any error code by
  * creating the topic on default brokers. That includes "no such topic", so the answer to an unknown topic depends on
- * what this node can know (docs/decisions/0009-no-errors-for-lookups.md):
+ * what this node can know (docs/design/decisions/0009-no-errors-for-lookups.md):
  *
  * <ul>
  *   <li>With a recent leader contact, or with provisional routes that have all topics, it is "no such topic".

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record Membership(long revision, int featureLevel, boolean established, List<ClusterMember> members) {
     /**
      * The lowest feature level at which a node serves or writes. Stored data may have a lower one, which the first
-     * leader raises. See docs/reference/log-format.md.
+     * leader raises. See docs/design/log-format.md.
      */
     public static final int LOWEST_FEATURE_LEVEL = 5;
 
