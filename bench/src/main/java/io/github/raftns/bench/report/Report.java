@@ -24,9 +24,9 @@ public record Report(
         List<CpuShareRow> cpuShares,
         List<String> failures,
         SortedMap<String, String> settings) {
-    private static final Set<String> PUBLISHED_SETTINGS = Set.of("commit", "cores", "JDK", "servers");
+    private static final Set<String> PUBLISHED_SETTINGS = Set.of("cores", "JDK", "servers");
 
-    /** Returns the report for a page, without bounds and with few settings. */
+    /** Returns the report for a page, without bounds, and with the machine and servers but no commit. */
     public Report withoutBounds() {
         SortedMap<String, String> few = new TreeMap<>(settings);
         few.keySet().removeIf(name -> !PUBLISHED_SETTINGS.contains(name.split(JsonResult.OF, 2)[0]));

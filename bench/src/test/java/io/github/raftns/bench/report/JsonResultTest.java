@@ -33,12 +33,23 @@ final class JsonResultTest {
     }
 
     @Test
-    void onlyTheRepeatedBenchmarkChangesAndThePageNamesItsCommit() {
+    void onlyTheRepeatedBenchmarkChangesAndKeepsItsOwnCommit() {
         JsonResult updated = SAVED.updatedBy(run("second", Map.of("idle", rounds(3))));
 
         assertThat(updated.benchmarks()).isEqualTo(Map.of("flood", rounds(1), "idle", rounds(3)));
         assertThat(updated.failures()).isEqualTo(SAVED.failures());
-        assertThat(published(updated)).isEqualTo(Map.of("commit", "first", "commit of idle", "second", "cores", "2"));
+        assertThat(updated.settings()).containsEntry("commit", "first").containsEntry("commit of idle", "second");
+    }
+
+    @Test
+    void thePageNamesEachMachineButNoCommit() {
+        JsonResult later = run("second", Map.of("idle", rounds(3)));
+        TreeMap<String, String> elsewhere = new TreeMap<>(later.settings());
+        elsewhere.put("cores", "4");
+
+        JsonResult updated = SAVED.updatedBy(new JsonResult(elsewhere, later.benchmarks(), List.of()));
+
+        assertThat(published(updated)).isEqualTo(Map.of("cores", "2", "cores of idle", "4"));
     }
 
     @Test
