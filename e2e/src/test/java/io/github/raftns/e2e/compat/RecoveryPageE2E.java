@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs recipes of docs/operations/recovery.md on a cluster of {@code bin/cluster}. */
+/** Runs recipes of docs/operations/recovery.md and backups.md on a cluster of {@code bin/cluster}. */
 @Tag(Group.COMPAT)
 @Timeout(400)
 final class RecoveryPageE2E {
@@ -65,7 +65,7 @@ final class RecoveryPageE2E {
         run("for node in data/cluster/node-*; do echo raft.bootstrap=never >> $node/node.properties; done");
         run(job + "; cp data/backups/* data/cluster.backup; bin/ns kv put test key lost");
 
-        run(Page.RECOVERY.block("Backup and restore", 1) + "test -e data/after-restore.backup");
+        run(Page.BACKUPS.block("Restore a backup", 1) + "test -e data/after-restore.backup");
 
         assertThat(run("bin/ns kv get test key")).isEqualTo("saved");
         assertThat(run("grep -h -e raft.bootstrap -e raft.restoreFrom data/cluster/node-*/node.properties")
