@@ -163,8 +163,8 @@ final class QuorumRun {
     }
 
     /**
-     * This is worse than stock, and docs/limitations.md says so: the node sends its clients away, and they try the lost
-     * nodes before they return.
+     * This is worse than stock, and docs/reference/guarantees.md says so: the node sends its clients away, and they try
+     * the lost nodes before they return.
      */
     private long detourMillis(Application application) {
         return fault == Fault.LOST_MAJORITY && application.servers() == Servers.RAFTNS ? 2 * POLL_PERIOD_MILLIS : 0;

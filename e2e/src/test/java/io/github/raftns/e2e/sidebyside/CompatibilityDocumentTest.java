@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/compatibility.md} lists exactly the tolerated differences, with the same reasons. */
+/** Checks that {@code docs/design/compatibility.md} lists exactly the tolerated differences, with their reasons. */
 final class CompatibilityDocumentTest {
     private static final String HEADING = "## Tolerated differences";
 
@@ -31,7 +31,7 @@ final class CompatibilityDocumentTest {
 
     /** Rows {@code | `id` | releases | reason |} of the section. */
     private static Map<String, String> documented() throws IOException {
-        Path page = Path.of(System.getProperty("raftns.basedir"), "docs", "compatibility.md");
+        Path page = Path.of(System.getProperty("raftns.basedir"), "docs", "design", "compatibility.md");
         List<String> lines = Files.readAllLines(page);
         assertThat(lines).contains(HEADING);
         Map<String, String> rows = new TreeMap<>();

@@ -6,9 +6,9 @@ import java.util.Set;
 /**
  * Describes one way in which a reply of raftns may differ from stock's.
  *
- * @param id as in {@code docs/compatibility.md}
+ * @param id as in {@code docs/design/compatibility.md}
  * @param stock the releases from which we differ so
- * @param reason as in {@code docs/compatibility.md}
+ * @param reason as in {@code docs/design/compatibility.md}
  * @param reconciler takes just this difference out of the replies, and leaves them alone where it does not apply
  */
 record ToleratedDifference(String id, Set<RocketmqVersion> stock, String reason, Reconciler reconciler) {

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Lists every way in which raftns may reply differently from stock. {@code docs/compatibility.md} repeats each with its
- * reason.
+ * Lists every way in which raftns may reply differently from stock. {@code docs/design/compatibility.md} repeats each
+ * with its reason.
  */
 final class ToleratedDifferences {
     private static final Set<RocketmqVersion> OLD = Set.of(RocketmqVersion.V4_9_7);

@@ -42,7 +42,8 @@ import java.util.Set;
 
 /**
  * Lists the findings that do not fail the test. Each entry says why raftns is worse than stock, by how much at most
- * beyond the margin of its {@link Finding.Kind}, and in how many cases of a full run. docs/limitations.md has them too.
+ * beyond the margin of its {@link Finding.Kind}, and in how many cases of a full run.
+ * docs/reference/guarantees.md has them too, and docs/design/limitations.md leads to the rare ones.
  *
  * <p>An entry applies if one of its circumstances held. The amounts of several that apply add up, in the order of this
  * list, and the finding counts for the last one that it needs.
