@@ -8,7 +8,6 @@ import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.e2e.Page;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Follows the steps of {@code docs/operations/migration.md} that move from a stock NameServer to new hosts, with a
+ * Follows the steps of {@code docs/operations/new-hosts.md} that move from a stock NameServer to new hosts, with a
  * producer whose sends must never fail. The brokers of 5.5.0 and 4.9.7 keep running, and the one of 4.7.1 is restarted.
  * The test also undoes one step, by restarting the stopped stock NameServer.
  */
@@ -47,8 +46,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(570)
 final class MigrationE2E {
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("raftns.basedir"), "docs", "operations", "migration.md");
-    private static final String STEP = "### Step ";
+            Path.of(System.getProperty("raftns.basedir"), "docs", "operations", "new-hosts.md");
+    private static final String STEP = "## Step ";
 
     private static final String TOPIC = "Orders";
     /** Some seconds' worth: its producer has asked for routes meanwhile. */
@@ -133,7 +132,8 @@ final class MigrationE2E {
     }
 
     private void wipeAtStock(StockBroker master) throws IOException, InterruptedException {
-        String command = Page.MIGRATION.indentedLines("Step 3: add the nodes to the brokers' list").stream()
+        String command = Files.readAllLines(DOCUMENT).stream()
+                .map(String::strip)
                 .filter(line -> line.startsWith("mqadmin wipeWritePerm "))
                 .findFirst()
                 .orElseThrow()
@@ -168,7 +168,7 @@ final class MigrationE2E {
     }
 
     private void takeOverTheKeyValueConfiguration() throws InterruptedException {
-        step("2: take over the key-value configuration");
+        step("2: import the key-value items");
         String file = stock.kvConfig().toString();
         succeeds(ns("import-kv", file, "--dry-run"), "2 to be written (nothing was written");
         succeeds(ns("import-kv", file), "2 items: 2 written");
@@ -196,12 +196,12 @@ final class MigrationE2E {
     }
 
     private void compare() {
-        step("4: compare");
+        step("4: compare the routes of both sides");
         awaitEqual();
     }
 
     private StockApplication moveTheClients(StockApplication unmoved) throws InterruptedException {
-        step("5: move the clients");
+        step("5: point the clients at the nodes");
         StockApplication moved = produce(cluster.nameServers());
         keepsSending(moved);
         keepsSending(unmoved);
@@ -231,7 +231,7 @@ final class MigrationE2E {
     }
 
     private void takeThemOffTheBrokersList(StockApplication moved) throws InterruptedException {
-        step("7: take them off the brokers' list");
+        step("7: remove the stock NameServers from the brokers' list");
         for (StockBroker broker : newerBrokers) {
             updateList(broker, cluster.nameServers(), cluster.nameServers());
         }
