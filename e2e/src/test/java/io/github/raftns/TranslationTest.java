@@ -20,12 +20,10 @@ final class TranslationTest {
     private static final Pattern FENCED_OR_INDENTED = Pattern.compile(FENCED.pattern() + "|(?<=\n\n)(?: {4}.*\n)+");
 
     @Test
-    void theChineseReadmeHasTheCommandsOfTheReadmeAndOfTheQuickStart() throws IOException {
-        String withoutSecurity = read("docs/quickstart.md").split("\n## With security", 2)[0];
-
-        assertThat(commands(FENCED, read("README.zh-CN.md")))
+    void theChineseReadmeHasTheCommandsOfTheReadme() throws IOException {
+        assertThat(commands(FENCED_OR_INDENTED, read("README.zh-CN.md")))
                 .contains("bin/cluster start", "mvn verify")
-                .isEqualTo(commands(FENCED, read("README.md") + withoutSecurity));
+                .isEqualTo(commands(FENCED_OR_INDENTED, read("README.md")));
     }
 
     @Test
