@@ -111,18 +111,28 @@ final class TakeoverE2E {
 
         assertThat(hosts.ns("undrain", "broker-c").code()).isZero();
         assertThat(hosts.ns("kv", "put", "team", "later", "added").code()).isZero();
-        hosts.goBack();
-        long back = System.currentTimeMillis();
-        awaitAllRead();
+        goBackWithoutLoss(begun);
 
-        assertThat(hosts.ns("check-takeover").output()).contains("yes", "nodes: none");
         requireItemEverywhere("owner", "payments");
         requireItemEverywhere("later", "added");
-        assertThat(sendsSince(begun))
-                .filteredOn(Send::failed)
-                .extracting(Send::topic)
-                .doesNotContain(ORDERS);
-        assertThat(sendsSince(back)).isNotEmpty().noneMatch(Send::failed);
+    }
+
+    @Test
+    void theWayBackFromAClusterOfTwoLosesNothing() throws Exception {
+        awaitReady(List.of(StockNameServer.start(lab, NEWER), StockNameServer.start(lab, OLDER)));
+        StockBroker.startWithTopics(lab, master(OLDER, "broker-a"), List.of(ORDERS, PAYMENTS))
+                .awaitRegistered(hosts.addresses());
+        startApplication(OtherRelease.V4_7_1);
+        awaitAllRead();
+
+        long begun = System.currentTimeMillis();
+        hosts.takeOver();
+        awaitAllRead();
+        requireNoWrongAnswerSince(begun);
+        assertThat(hosts.ns("kv", "put", "team", "later", "added").code()).isZero();
+        goBackWithoutLoss(begun);
+
+        requireItemEverywhere("later", "added");
     }
 
     @Test
@@ -168,6 +178,20 @@ final class TakeoverE2E {
                 .until(() -> RawClient.route(hosts.node(3).address(), ORDERS, ASK_TIMEOUT)
                         .body()
                         .matches(".*\\b0\"?:\"" + successor + "\".*"));
+    }
+
+    /** Running producers fail no send from the given time on, and starting ones none once stock is back. */
+    private void goBackWithoutLoss(long sinceMillis) throws IOException, InterruptedException {
+        hosts.goBack();
+        long back = System.currentTimeMillis();
+        awaitAllRead();
+
+        assertThat(hosts.ns("check-takeover").output()).contains("yes", "nodes: none");
+        assertThat(sendsSince(sinceMillis))
+                .filteredOn(Send::failed)
+                .extracting(Send::topic)
+                .doesNotContain(ORDERS);
+        assertThat(sendsSince(back)).isNotEmpty().noneMatch(Send::failed);
     }
 
     private void awaitReady(List<StockNameServer> stock) throws IOException, InterruptedException {

@@ -77,6 +77,7 @@ final class TakeoverStart implements RequestRelay {
                                 .propose(command, parts.originAtThisNode("it was so at the stock NameServers")),
                         () -> recordEnd(record),
                         parts.time,
+                        parts.time,
                         parts.time));
     }
 

@@ -58,6 +58,9 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
     /** This many of the next requests for the list of brokers get an error. */
     final AtomicInteger refusals = new AtomicInteger();
 
+    /** This many of the next lookups get an error. */
+    final AtomicInteger lookupRefusals = new AtomicInteger();
+
     volatile String configuration = "";
     volatile boolean hangs;
 
@@ -97,12 +100,9 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
         if (!hangs) {
             call.reply(
                     switch (call.request()) {
-                        case ClusterInfoRequest _ ->
-                            refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0
-                                    ? Response.error(ResponseCode.SYSTEM_BUSY, "busy")
-                                    : Response.ok(clusterInfo());
+                        case ClusterInfoRequest _ -> unlessRefused(refusals, Response.ok(clusterInfo()));
                         case TopicListRequest _ -> Response.ok(TopicListBody.encode(topics.keySet()));
-                        case LookupRouteRequest lookup -> route(lookup.topic());
+                        case LookupRouteRequest lookup -> unlessRefused(lookupRefusals, route(lookup.topic()));
                         case ReadConfigRequest _ -> Response.ok(EncodedBody.utf8(configuration));
                         case ListKvRequest list
                         when items.containsKey(list.namespace().value()) ->
@@ -111,6 +111,12 @@ final class ScriptedStock implements RequestHandler, AutoCloseable {
                         default -> Response.error(ResponseCode.QUERY_NOT_FOUND, "No config item");
                     });
         }
+    }
+
+    private static Response unlessRefused(AtomicInteger refusalsLeft, Response response) {
+        return refusalsLeft.getAndUpdate(left -> Math.max(0, left - 1)) > 0
+                ? Response.error(ResponseCode.SYSTEM_BUSY, "busy")
+                : response;
     }
 
     private EncodedBody clusterInfo() {

@@ -149,10 +149,67 @@ class TakeoverIT {
         other.refusals.set(2);
         Cluster.await(Cluster.WAIT_LIMIT).until(() -> other.refusals.get() == 0);
 
-        IncomingResponse firstAnswer = Cluster.await(Cluster.WAIT_LIMIT)
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> lookUp("orders"), _ -> true);
-        assertThat(firstAnswer.code()).isZero();
+        assertThat(lookUp("orders").code()).isZero();
+    }
+
+    @Test
+    void aLookupThatAStockServerRefusesIsRepeated() throws Exception {
+        ScriptedStock other = stock(ServerTls.disabled());
+        start();
+
+        other.lookupRefusals.set(2);
+
+        assertThat(lookUp("orders").code()).isZero();
+    }
+
+    @Test
+    void aLookupThatNoStockServerAnswersGetsTheNodesOwnRoutes() throws Exception {
+        ScriptedStock other = stock(ServerTls.disabled());
+        other.group("broker-b", "broker-b.example:10911");
+        start();
+        cluster.broker("broker-a").withTopics("refunds").register(1);
+
+        other.lookupRefusals.set(Integer.MAX_VALUE);
+
+        assertThat(text(lookUp("refunds"))).contains("broker-a.example:10911");
+        assertThat(lookUp("unknown").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
+    }
+
+    @Test
+    void aRestartedServerDoesNotStandInForACompleteOneThatFailsAPoll() throws Exception {
+        stock.add(new ScriptedStock(ServerTls.disabled()));
+        ScriptedStock complete = stock(ServerTls.disabled());
+        start();
+
+        complete.refusals.set(2);
+        Cluster.await(Cluster.WAIT_LIMIT)
+                .until(() -> complete.refusals.get() == 0 || troubles().isEmpty());
+
+        assertThat(lookUp("orders").code()).isZero();
+        assertThat(troubles()).contains("broker-a");
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void theBrokersOfAServerThatStaysDownAreStillAwaitedWhileAnotherAnswers() throws Exception {
+        ScriptedStock complete = stock(ServerTls.disabled());
+        complete.group("broker-b", "broker-b.example:10911");
+        ScriptedStock partial = stock(ServerTls.disabled());
+        partial.topic("refunds", "broker-a", WRITABLE);
+        start();
+        cluster.broker("broker-a").withTopics("orders", "refunds").register(1);
+
+        complete.refusals.set(Integer.MAX_VALUE);
+        Cluster.await(Cluster.WAIT_LIMIT)
+                .until(() -> complete.refusals.get() < Integer.MAX_VALUE - 8
+                        || troubles().isEmpty());
+
+        assertThat(troubles()).contains("broker-b");
+        partial.topic("returns", "broker-a", WRITABLE);
+        assertThat(lookUp("returns").code()).isZero();
+        cluster.broker("broker-a").withTopics("orders", "refunds", "returns").register(1);
+        cluster.broker("broker-b").withTopics("orders").register(1);
+        awaitEnd();
     }
 
     @Test

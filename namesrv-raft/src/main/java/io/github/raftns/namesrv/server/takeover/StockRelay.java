@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.OutgoingRequest;
@@ -18,6 +19,8 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.Call;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -27,7 +30,9 @@ import org.slf4j.LoggerFactory;
  * Keeps the node's incomplete routes from everybody during a takeover. Called on event loops.
  *
  * <ul>
- *   <li>A read of a stock client or broker gets a stock server's answer.
+ *   <li>A read of a stock client or broker gets a stock server's answer. A lookup that none answers within 2 s gets
+ *       the node's own routes, as from a restarted stock server: a closed connection would fail a consumer's start,
+ *       and on any error code a stock producer creates the topic on default brokers.
  *   <li>A native client that reads routes is told to try another server, since a stock server's answer has no index.
  *   <li>A slave is told to register later while its master is missing here. It would otherwise be told that it has no
  *       master, or that it now has the lowest id, and the stock servers answer it rightly meanwhile.
@@ -39,14 +44,20 @@ final class StockRelay implements RequestRelay {
     /** This is below the 3 s for which a stock client waits. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
     private static final Response NOT_YET = Response.error(
             ResponseCode.SYSTEM_BUSY,
             "this node takes over from a stock NameServer, and not all brokers have registered with it yet");
 
     private final StockServers servers;
+    private final Timers timers;
+    private final MonotonicClock clock;
 
-    StockRelay(StockServers servers) {
+    StockRelay(StockServers servers, Timers timers, MonotonicClock clock) {
         this.servers = servers;
+        this.timers = timers;
+        this.clock = clock;
     }
 
     @Override
@@ -103,16 +114,34 @@ final class StockRelay implements RequestRelay {
                 OutgoingRequest.of(call.header().code(), call.asSent().extFields());
         context.releaseView();
         if (call.request() instanceof LookupRouteRequest lookup) {
-            // On any error code a stock producer creates the topic on default brokers.
-            servers.ask(request, TIMEOUT)
-                    .whenComplete((reply, failure) -> Optional.ofNullable(reply)
-                            .flatMap(given -> routeReply(given, lookup))
-                            .ifPresentOrElse(context::reply, context::closeInstead));
+            lookUp(context, request, lookup, clock.nanoTime() + TIMEOUT.toNanos());
         } else {
             servers.ask(request, TIMEOUT)
                     .whenComplete((reply, failure) ->
                             context.reply(failure == null ? response(reply, reply.body()) : NOT_YET));
         }
+    }
+
+    /** Repeats the lookup until the deadline, because the next poll replaces a connection that has ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage replies or repeats, whatever its result
+    private void lookUp(
+            RequestContext context, OutgoingRequest request, LookupRouteRequest lookup, long deadlineNanos) {
+        Duration left = Duration.ofNanos(deadlineNanos - clock.nanoTime());
+        if (!left.isPositive()) {
+            context.reply(context.refreshView()
+                    .route(lookup.topic(), lookup.standardJson(), lookup.zone(), context.addresses())
+                    .map(Response::ok)
+                    .orElseGet(
+                            () -> FrameworkReplies.unknownTopic(lookup.topic().value())));
+            return;
+        }
+        servers.ask(request, left)
+                .whenComplete((reply, _) -> Optional.ofNullable(reply)
+                        .flatMap(given -> routeReply(given, lookup))
+                        .ifPresentOrElse(
+                                context::reply,
+                                () -> timers.after(
+                                        RETRY_INTERVAL, () -> lookUp(context, request, lookup, deadlineNanos))));
     }
 
     /** Returns nothing unless the reply is a route or "no such topic". This node's requests get standard JSON. */

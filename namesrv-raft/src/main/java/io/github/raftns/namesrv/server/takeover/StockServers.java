@@ -12,9 +12,11 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,8 @@ import java.util.function.Supplier;
  * Keeps a connection to each stock NameServer that answers. An address at which a raftns node answers does not count,
  * so the list may be the brokers' whole {@code namesrvAddr}, and two nodes never relay to each other.
  *
- * <p>{@link #refresh} belongs to the takeover's thread. Any thread may call the other methods.
+ * <p>{@link #refresh} and {@link #lastListedGroups} belong to the takeover's thread. Any thread may call the other
+ * methods.
  */
 final class StockServers implements AutoCloseable {
     /** A server that is silent for this long counts as down. */
@@ -38,7 +41,7 @@ final class StockServers implements AutoCloseable {
     private static final OutgoingRequest LIST_BROKERS =
             OutgoingRequest.of(RequestCode.CLUSTER_INFO, new TreeMap<>(Map.of(ExtensionFields.REQUEST, "1")));
 
-    /** Describes a stock server that has just answered, with the broker groups that it lists. */
+    /** Describes a stock server, with the broker groups that it listed in its last answer. */
     record Server(RpcConnection connection, List<RouteGroup> groups) {
         CompletableFuture<IncomingResponse> send(int code, Map<String, String> fields) {
             return connection.send(OutgoingRequest.of(code, new TreeMap<>(fields)), TIMEOUT);
@@ -49,25 +52,44 @@ final class StockServers implements AutoCloseable {
         }
     }
 
+    private record Answer(Server server, long nanos) {}
+
     private final List<HostPort> addresses;
     private final List<RpcClient> clients;
     private final Supplier<CompletableFuture<Void>> tlsPrepared;
+    private final MonotonicClock clock;
+    private final Map<HostPort, Answer> lastAnswers = new HashMap<>(); // owned by the takeover's thread
     private volatile List<Server> answering = List.of();
     private volatile List<Server> withMostBrokers = List.of();
 
     /** @param clients each further one is tried if the server hangs up on the one before, as it does to enforce TLS */
-    StockServers(List<HostPort> addresses, List<RpcClient> clients, Supplier<CompletableFuture<Void>> tlsPrepared) {
+    StockServers(
+            List<HostPort> addresses,
+            List<RpcClient> clients,
+            Supplier<CompletableFuture<Void>> tlsPrepared,
+            MonotonicClock clock) {
+        this.clock = clock;
         this.addresses = addresses;
         this.clients = clients;
         this.tlsPrepared = tlsPrepared;
     }
 
-    /** Returns the servers of the last {@link #refresh} that any has answered, in the order of their addresses. */
+    /**
+     * Returns the servers that did not count as down at the last {@link #refresh}, in the order of their addresses. One
+     * that has just failed a poll is among them, so that a restarted one does not stand in for it.
+     */
     List<Server> answering() {
         return answering;
     }
 
-    /** Asks all addresses for their brokers, waits for the replies, and returns the reasons if none counts. */
+    /** Returns what each server listed last, also one that is down: the others may have restarted, and lack that. */
+    List<RouteGroup> lastListedGroups() {
+        return lastAnswers.values().stream()
+                .flatMap(answer -> answer.server().groups().stream())
+                .toList();
+    }
+
+    /** Asks all addresses for their brokers, waits for the replies, and returns the reasons if all count as down. */
     Optional<String> refresh() {
         Map<HostPort, CompletableFuture<Server>> replies = new LinkedHashMap<>();
         for (HostPort address : addresses) {
@@ -77,23 +99,30 @@ final class StockServers implements AutoCloseable {
                             .map(Server::connection)
                             .filter(known -> known.remote().equals(address) && known.isOpen())
                             .findAny()
-                            .map(StockServers::listBrokers)
+                            .map(known -> listBrokers(known, RpcException.class))
                             .orElseGet(() -> connect(address, 0)));
         }
-        List<Server> found = new ArrayList<>();
+        Map<HostPort, Server> listed = new HashMap<>();
         List<String> problems = new ArrayList<>();
         replies.forEach((address, reply) -> {
             try {
-                found.add(reply.join());
+                listed.put(address, reply.join());
             } catch (CompletionException failed) {
                 problems.add(address + ": " + Futures.cause(failed).getMessage());
             }
         });
+        long nowNanos = clock.nanoTime();
+        listed.forEach((address, server) -> lastAnswers.put(address, new Answer(server, nowNanos)));
+        List<Server> found = replies.keySet().stream()
+                .map(lastAnswers::get)
+                .filter(answer -> answer != null && nowNanos - answer.nanos() < TIMEOUT.toNanos())
+                .map(Answer::server)
+                .toList();
         if (found.isEmpty()) {
             return Optional.of("no stock NameServer of raft.takeOverFrom answers: " + String.join("; ", problems));
         }
         int most = found.stream().mapToInt(Server::brokerCount).max().orElseThrow();
-        answering = List.copyOf(found);
+        answering = found;
         withMostBrokers =
                 found.stream().filter(server -> server.brokerCount() == most).toList();
         return Optional.empty();
@@ -102,7 +131,7 @@ final class StockServers implements AutoCloseable {
     private CompletableFuture<Server> connect(HostPort address, int client) {
         return clients.get(client)
                 .connect(address, TIMEOUT)
-                .thenCompose(StockServers::listBrokers)
+                .thenCompose(opened -> listBrokers(opened, Throwable.class))
                 .exceptionallyCompose(failure -> client + 1 < clients.size() && hasHungUp(failure)
                         ? tlsPrepared.get().thenCompose(prepared -> connect(address, client + 1))
                         : CompletableFuture.failedFuture(failure));
@@ -113,12 +142,13 @@ final class StockServers implements AutoCloseable {
                 && (call.kind() == RpcException.Kind.CLOSED || call.kind() == RpcException.Kind.ALREADY_CLOSED);
     }
 
-    private static CompletableFuture<Server> listBrokers(RpcConnection connection) {
+    /** @param closeOn which failures close the connection; a known server that refuses a poll may still answer reads */
+    private static CompletableFuture<Server> listBrokers(RpcConnection connection, Class<? extends Throwable> closeOn) {
         return connection
                 .send(LIST_BROKERS, TIMEOUT)
                 .thenApply(reply -> new Server(connection, groupsIn(reply)))
                 .whenComplete((server, failure) -> {
-                    if (failure != null) {
+                    if (failure != null && closeOn.isInstance(Futures.cause(failure))) {
                         connection.close();
                     }
                 });

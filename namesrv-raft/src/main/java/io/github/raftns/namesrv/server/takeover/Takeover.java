@@ -24,6 +24,7 @@ import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Every broker and every route that they list has been registered here. Their wipes are copied first.
  *   <li>Time is up, so what is still missing would be missing on a restarted stock server too.
- *   <li>None of them has answered for 5 s. Meanwhile a lookup gets no answer.
+ *   <li>None of them has answered for 5 s.
  * </ul>
  *
  * <p>Any thread may call it. The work runs on a thread of its own.
@@ -86,6 +87,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
             Supplier<RouteView> views,
             Function<Command, CompletionStage<Outcome>> proposer,
             Runnable recordEnd,
+            Timers timers,
             MonotonicClock clock,
             WallClock wallClock) {}
 
@@ -101,8 +103,8 @@ public final class Takeover implements RequestRelay, AutoCloseable {
 
     public Takeover(List<HostPort> stockServers, Ports ports) {
         this.ports = ports;
-        this.servers = new StockServers(stockServers, ports.clients(), ports.tlsPrepared());
-        this.relay = new StockRelay(servers);
+        this.servers = new StockServers(stockServers, ports.clients(), ports.tlsPrepared(), ports.clock());
+        this.relay = new StockRelay(servers, ports.timers(), ports.clock());
     }
 
     /**
@@ -222,7 +224,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
         long startNanos = ports.clock().nanoTime();
         long brokerMissedNanos = startNanos;
         while (!closed.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-            Optional<String> silence = awaitAnyAnswer();
+            Optional<String> silence = servers.refresh();
             if (silence.isPresent()) {
                 return silence;
             }
@@ -239,7 +241,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
                 missing = missing.or(() -> routes);
             }
             if (missing.isEmpty() || isTimeUp) {
-                return missing.map(what -> "this node has waited in vain for " + what);
+                return missing.map(what -> "the time is up, and this node still lacks " + what);
             }
             waitingFor = missing;
         }
@@ -249,8 +251,7 @@ public final class Takeover implements RequestRelay, AutoCloseable {
     private Optional<String> missingBrokers() {
         RouteView view = ports.views().get();
         SortedSet<String> missing = new TreeSet<>();
-        servers.answering().stream()
-                .flatMap(server -> server.groups().stream())
+        servers.lastListedGroups()
                 .forEach(group -> group.addresses().values().stream()
                         .filter(address -> view.replicaByAddress(group.name(), address) == null)
                         .forEach(address -> missing.add(group.name() + " at " + address)));
