@@ -144,7 +144,7 @@ public final class PrintedNames {
     }
 
     private static Collection<String> listedTopics(NodeConnection server) throws CallFailed, BodyException {
-        return Json.texts(TopicListBody.decode(server.topics()));
+        return TopicListBody.names(server.topics());
     }
 
     private static Source inEvents(Function<String, EventQuery.Builder> query) {

@@ -156,7 +156,7 @@ public final class NodeConnection implements AutoCloseable {
         return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
     }
 
-    /** Lists the topics that clients have recently asked this node for in vain. */
+    /** Lists the topics whose lookups have recently failed at this node. */
     public FailedLookupList failedLookups(FailedLookupQuery query) throws CallFailed {
         return ask(RequestCode.LIST_FAILED_LOOKUPS, body(query), timeout, FailedLookupList.parser());
     }

@@ -42,8 +42,8 @@ class FailedLookupsIT {
         assertThat(operator.run("lookups", "--search", "127.0.1.2", "--json"))
                 .contains("prod%orders")
                 .doesNotContain("break");
-        assertThat(operator.run("explain", "orders")).contains("in vain for prod%orders; to see who, run: ns lookups");
-        assertThat(operator.run("clients")).contains("in vain for prod%orders, line");
+        assertThat(operator.run("explain", "orders")).contains("failed for prod%orders; to see who, run: ns lookups");
+        assertThat(operator.run("clients")).contains("failed for prod%orders, line");
 
         String anonymous = "--token-file=" + Files.writeString(directory.resolve("token"), "wrong");
         assertThat(operator.run("lookups", anonymous))

@@ -109,7 +109,7 @@ public final class RequestCode {
     /** Native: move an outer address to another registered address of its broker name. */
     public static final int REPLACE_OUTER_ADDRESS = 29054;
 
-    /** Native: the topics that this node was recently asked for in vain; the bodies are in {@code lookups.proto}. */
+    /** Native: the topics whose lookups have recently failed here; the bodies are in {@code lookups.proto}. */
     public static final int LIST_FAILED_LOOKUPS = 29055;
 
     public static final int OPERATE_FAILOVER = 29060;

@@ -123,7 +123,7 @@ public final class InspectCommand implements Callable<Integer> {
         } else {
             Map<String, Long> kinds = new TreeMap<>();
             content = opener.readBackup(path, "", row -> InspectPrinter.count(row, kinds));
-            BackupSummary.of(path, content, kinds).print(ns, now());
+            BackupReport.of(path, content, kinds).print(ns, now());
         }
         content.problems().forEach(ns::note);
         return content.problems().isEmpty() ? 0 : 1;

@@ -24,11 +24,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Implements {@code ns lookups}, which lists the topics that clients have recently asked for in vain. */
+/** Implements {@code ns lookups}, which lists the topics whose lookups have recently failed. */
 @Command(
         name = "lookups",
         description = {
-            "Lists the topics that clients have asked for in vain, with their callers and what they may mean.",
+            "Lists the topics whose lookups have failed, with their callers and what they may mean.",
             "Asks every node for the last hour, and exits with 1 when one gives no list."
         },
         footer = {"  ns lookups", "  ns lookups --search 10.0.4.17"})
@@ -61,8 +61,7 @@ public final class LookupsCommand implements Callable<Integer> {
                         .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "clients have asked in vain for " + Phrases.some(names) + "; to see who, run: ns lookups");
+                : Optional.of("lookups have failed for " + Phrases.some(names) + "; to see who, run: ns lookups");
     }
 
     private static FailedLookupReport merge(NodeLists<FailedLookupList> answers) {

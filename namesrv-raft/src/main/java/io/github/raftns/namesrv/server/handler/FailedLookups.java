@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers the topics that clients have recently asked this node for in vain, for {@code ns lookups}. RocketMQ's own
+ * Remembers the topics whose lookups have recently failed at this node, for {@code ns lookups}. RocketMQ's own
  * topics are left out, since healthy clients ask for those all the time.
  *
  * <p>A name is charged to the host that asked for it first, so a thousand hosts with the same mistake take one place.

@@ -14,7 +14,7 @@
  *       {@code WriteSubmitter} ({@code KvHandler}, {@code TopicHandler}, {@code PermissionHandler}, {@code
  *       ConfigHandler}).
  *   <li>{@code ConnectionTracker} reports activity and disconnects of brokers to liveness. {@code ConnectedClients}
- *       records who is connected, for {@code ns clients}, and {@code FailedLookups} what they ask for in vain.
+ *       records who is connected, for {@code ns clients}, and {@code FailedLookups} their unknown topics.
  * </ol>
  *
  * <p>{@code HandlerWiring} builds all of them from {@code HandlerDependencies}.

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows the topics that clients have recently asked the nodes for in vain.
+// Shows the topics whose lookups have recently failed at the nodes.
 
 import { html } from "./dom.js";
 import { listed, number, t } from "./language.js";

@@ -17,7 +17,7 @@ import java.util.UUID;
  *
  * @param rows the number of rows of each kind
  */
-record BackupSummary(
+record BackupReport(
         String file,
         String condition,
         long timeMillis,
@@ -29,8 +29,8 @@ record BackupSummary(
         int featureLevel,
         Map<String, Long> rows,
         List<String> problems) {
-    static BackupSummary of(Path file, BackupContent content, Map<String, Long> rows) {
-        return new BackupSummary(
+    static BackupReport of(Path file, BackupContent content, Map<String, Long> rows) {
+        return new BackupReport(
                 file.toString(),
                 InspectPrinter.condition(content.problems()),
                 content.time().toEpochMilli(),
