@@ -5,11 +5,14 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#define STEP_MILLIS 500
+
 static void *after_delay(const char *name) {
   const char *path = getenv("SLOW_SYNC");
   struct stat file;
-  if (path != NULL && stat(path, &file) == 0) {
-    poll(NULL, 0, (int)file.st_size);
+  /* It looks at the file again while it waits, so that a test can end a long delay. */
+  for (off_t waited = 0; path != NULL && stat(path, &file) == 0 && waited < file.st_size; waited += STEP_MILLIS) {
+    poll(NULL, 0, (int)(file.st_size - waited < STEP_MILLIS ? file.st_size - waited : STEP_MILLIS));
   }
   return dlsym(RTLD_NEXT, name);
 }

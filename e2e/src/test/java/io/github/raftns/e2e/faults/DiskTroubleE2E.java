@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Troubles the disks of all three nodes at once. The mounts need root. */
+/** Troubles the disks of the nodes, mostly of all three at once. The mounts need root. */
 @Tag(Group.FAULTS)
 @Timeout(600)
 final class DiskTroubleE2E {
@@ -110,6 +110,21 @@ final class DiskTroubleE2E {
     }
 
     @Test
+    void aFollowerWhoseDiskHangsFollowsTheBrokersByItself() throws Exception {
+        try (ObservedCluster nodes = startWithDelayableSyncs("fast", "20m")) {
+            RaftnsNode leader = nodes.cluster.awaitLeader(WAIT_LIMIT);
+            RaftnsNode hung = nodes.cluster.without(leader).nodes().getFirst();
+            delaySyncs(hung, 600_000);
+            nodes.awaitAll("the isolation", _ -> nodes.hasLogged(hung, "isolated"));
+
+            nodes.assertRoutesFollowBroker("Second");
+
+            delaySyncs(hung, 0);
+            nodes.assertRecovered();
+        }
+    }
+
+    @Test
     void onReadOnlyFileSystemsAllAnswerLookupsAndResume() throws Exception {
         outlast("mount --bind -o ro \"$0\" \"$0\"", "umount -l \"$0\"", "the file system is read-only");
     }
@@ -153,6 +168,29 @@ final class DiskTroubleE2E {
             }
             nodes.assertRecovered();
             nodes.cluster.killAll(); // before their disks are unmounted
+        }
+    }
+
+    @Test
+    void aNodeWithTheOnlyFullDiskFollowsTheBrokersWhileTheOthersHaveALeader() throws Exception {
+        Path disk = lab.directory("disk-3");
+        smallDisks.add(new SmallDisk(disk));
+        NodePlace small = new NodePlace("127.0.0.1", "127.0.0.1", List.of(), Optional.of(disk.resolve("data")));
+        try (ObservedCluster nodes =
+                new ObservedCluster(lab, id -> id == 3 ? small : NodePlace.LOOPBACK, SHORT_INTERVALS)) {
+            RaftnsNode full = nodes.cluster.nodes().getLast();
+            nodes.awaitAll("the full disk", _ -> {
+                fillDisks();
+                return nodes.hasLogged(full, "unwritable") && nodes.hasLogged(full, "isolated");
+            });
+            fillDisks();
+
+            nodes.assertRoutesFollowBroker("Second");
+
+            assertThat(full.readiness()).contains("takes no writes");
+            smallDisks.getFirst().makeRoom();
+            nodes.assertRecovered();
+            nodes.cluster.killAll(); // before the disk is unmounted
         }
     }
 

@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.proposal.RowPurger;
+import io.github.raftns.namesrv.broker.provisional.ApplyProgress;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.provisional.WithoutQuorum;
 import io.github.raftns.namesrv.broker.registration.DeletionGrace;
@@ -166,6 +167,7 @@ public final class NodeCore {
     private final EventLoopLagMonitor loopLag;
     private final PauseDetector pauses;
     private final IsolationMonitor isolation;
+    private final ApplyProgress progress;
     private final AddressVerifier addresses;
     private final LivenessService liveness;
     private final BrokerActivity activity;
@@ -212,6 +214,9 @@ public final class NodeCore {
                 config.handlers().maxStaleness(),
                 config.withoutQuorum().keepsClients(),
                 metrics);
+
+        progress = new ApplyProgress(
+                () -> raft.views().view().at().index(), config.handlers().maxStaleness(), clock);
 
         BrokerContacts contacts = new BrokerContacts(clock, this::routedView);
         SharedProber prober = new SharedProber(brokers.prober(), loopLag, clock);
@@ -493,9 +498,11 @@ public final class NodeCore {
         }
     }
 
+    /** A leader from which the node applies nothing counts as none. Isolation takes two checks, unlike a mere pause. */
     private boolean isWithoutLeader() {
+        boolean isStuck = progress.standsStill() && isolation.isIsolated();
         return portsOpen
                 && isolation.isLeaderSilent()
-                && !raft.leadership().current().hasLeader();
+                && (isStuck || !raft.leadership().current().hasLeader());
     }
 }

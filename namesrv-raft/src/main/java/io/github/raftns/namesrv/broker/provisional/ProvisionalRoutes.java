@@ -101,7 +101,7 @@ public final class ProvisionalRoutes {
     }
 
     /**
-     * @param isWithoutLeader whether this node serves, and has had no leader for {@code raft.maxStaleness}
+     * @param isWithoutLeader whether this node serves, and has followed no leader for {@code raft.maxStaleness}
      * @param leaderAgeMillis how long ago this node last had all that a leader had applied; negative if it never had
      */
     public Timers.Timer start(BooleanSupplier isWithoutLeader, LongSupplier leaderAgeMillis) {

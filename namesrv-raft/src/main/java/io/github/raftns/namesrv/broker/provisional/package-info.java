@@ -1,5 +1,5 @@
 /**
- * Keeps provisional routes on a node that has no leader, under {@code raft.withoutQuorum=follow-brokers}.
+ * Keeps provisional routes on a node that has no leader, or applies nothing from it ({@code ApplyProgress}).
  * {@code BrokerContacts} knows which brokers reach this node, {@code StateCopy} runs the state machine and the view on
  * a copy in memory, {@code PendingReports} holds what the committed state lacks, and
  * {@code ProvisionalRoutes} decides when that copy is made, changed and dropped.
