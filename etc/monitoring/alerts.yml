@@ -34,7 +34,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} has no leader."
           description: >-
-            Routes cannot change, and new brokers cannot register. Start the nodes that are down, or repair the network
+            No change is stored, and no master is elected. Start the nodes that are down, or repair the network
             between the Raft ports. If a majority is lost for ever, see "A lost majority" in the recovery guide.
 
       - alert: RaftnsSeveralLeaders
@@ -536,7 +536,7 @@ groups:
           description: >-
             The leader's log names them under event=broker-name-conflict. Unless one broker has just moved to another
             address, give one of them its own name or id. The second gets the name while the first is down, so either
-            may hold unread messages. See "Two brokers claim one name" in the recovery guide.
+            may hold unread messages. See "Two brokers claim one name" in the troubleshooting guide.
 
       - alert: RaftnsWritePermissionWiped
         expr: max by (cluster, namespace, job) (raftns_write_masks) > 0
@@ -565,4 +565,4 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} refuses new topics and brokers because its route table is full."
-          description: "`ns status` names the brokers that are refused. See \"A full table\" in the recovery guide."
+          description: "`ns status` names the brokers that are refused. See \"A full table\" in the troubleshooting guide."

@@ -16,7 +16,7 @@ import java.util.Optional;
  * it also serves RocketMQ's proxy.
  *
  * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. A further
- * start only adds its options. The options are described in docs/applications.md.
+ * start only adds its options. The options are described in docs/reference/agent.md.
  *
  * <p>A web application's own copy of the agent hands its options to the copy that {@code -javaagent} has loaded.
  */
