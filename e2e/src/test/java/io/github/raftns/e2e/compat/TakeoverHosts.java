@@ -186,6 +186,9 @@ final class TakeoverHosts {
         // The default is 20000 above the lab's port, which may be no port at all.
         settings.put("raft.httpPort", Integer.toString(ports.get(host - 1).httpPort()));
         Path file = PropertiesFile.write(lab.directory("ns" + host).resolve("node.properties"), settings);
+        if (host > 1) {
+            Files.copy(clusterKey(), file.resolveSibling("cluster.pem"));
+        }
         ChildExit exit =
                 runToEnd("check-file", "io.github.raftns.namesrv.node.NodeMain", List.of("-c", file.toString(), "-p"));
         assertThat(exit.code()).as(exit.output()).isZero();

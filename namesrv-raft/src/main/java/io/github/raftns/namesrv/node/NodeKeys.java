@@ -30,16 +30,26 @@ final class NodeKeys {
     NodeKeys(NodeConfig node) throws StartRefused {
         keyFile = node.security().clusterKey();
         dataDirectory = node.dataDirectory();
-        isNeeded = node.members().size() > 1 && node.security().raftFiles().isEmpty();
+        isNeeded = needsKey(node);
         clusterKey = ServerTls.ofClusterKey(new NamedFile("the cluster key", keyFile));
-        if (isNeeded && Files.notExists(keyFile)) {
-            throw keyIsNeeded();
+        Optional<String> missing = whyKeyIsMissing(node);
+        if (missing.isPresent()) {
+            throw new StartRefused(missing.get());
         }
     }
 
-    private StartRefused keyIsNeeded() {
-        return new StartRefused(
-                clusterKey.whyFilesAreRefused().orElse("raft.peers lists other nodes, but " + missingKey()));
+    /** Says what to do if the node needs a key, and its file does not exist. */
+    static Optional<String> whyKeyIsMissing(NodeConfig node) {
+        Path file = node.security().clusterKey();
+        return needsKey(node) && Files.notExists(file) ? Optional.of(peersWithoutKey(file)) : Optional.empty();
+    }
+
+    private static boolean needsKey(NodeConfig node) {
+        return node.members().size() > 1 && node.security().raftFiles().isEmpty();
+    }
+
+    private static String peersWithoutKey(Path keyFile) {
+        return "raft.peers lists other nodes, but " + missingKey(keyFile);
     }
 
     /** Says why the node has no key, and what to do. */
@@ -47,10 +57,10 @@ final class NodeKeys {
         return clusterKey
                 .whyFilesAreRefused()
                 .map(why -> "this node cannot use " + why)
-                .orElseGet(this::missingKey);
+                .orElseGet(() -> missingKey(keyFile));
     }
 
-    private String missingKey() {
+    private static String missingKey(Path keyFile) {
         String user = System.getProperty("user.name").replace("?", "USER");
         return "there is no cluster key in " + keyFile + ". All nodes need the same. If none has one yet, run"
                 + " \"ns keygen cluster.pem\" once. Then copy that file to every node with \"install -o "
@@ -65,7 +75,7 @@ final class NodeKeys {
     synchronized void load() throws StartRefused {
         clusterKey.lookAgain();
         if (isNeeded && !clusterKey.hasCertificate()) {
-            throw keyIsNeeded();
+            throw new StartRefused(clusterKey.whyFilesAreRefused().orElseGet(() -> peersWithoutKey(keyFile)));
         }
         try {
             tokenFile = new TokenFile(dataDirectory);

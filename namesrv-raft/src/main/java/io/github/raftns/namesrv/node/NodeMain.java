@@ -164,6 +164,7 @@ public final class NodeMain implements Callable<Integer> {
         }
         config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
         config.errors().all().forEach(error -> System.err.println("mqnamesrv: error: " + error));
+        NodeSecurity.problemsOfFiles(config).forEach(problem -> System.err.println("mqnamesrv: error: " + problem));
         config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
     }
 

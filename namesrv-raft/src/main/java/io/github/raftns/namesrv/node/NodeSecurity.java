@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.node.config.AccessPolicyFile;
 import io.github.raftns.namesrv.node.config.ConfigFault;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.node.config.SecurityConfig;
@@ -101,6 +102,20 @@ final class NodeSecurity {
         if (config.brokerTls()) {
             remoting.prepared().join();
         }
+    }
+
+    /** Returns the reasons for which a missing cluster key or a wrong policy would refuse a start. It logs nothing. */
+    static List<String> problemsOfFiles(NodeConfig node) {
+        List<String> problems = new ArrayList<>();
+        NodeKeys.whyKeyIsMissing(node).ifPresent(problems::add);
+        node.security().accessPolicy().ifPresent(file -> {
+            try {
+                AccessPolicyFile.parse(file, AccessPolicyFile.content(file));
+            } catch (ConfigFault wrong) {
+                problems.add("raft.accessPolicy: " + wrong.getMessage());
+            }
+        });
+        return problems;
     }
 
     private static List<String> memberHosts(NodeConfig node, List<Member> known, Stream<String> further) {

@@ -53,6 +53,28 @@ class ReportedProblemsIT {
     }
 
     @Test
+    void printingTheConfigurationNamesAMissingClusterKeyAndAWrongPolicy() throws Exception {
+        Path policy = Files.writeString(temporary.resolve("access.properties"), "mode=sometimes\n");
+        Path file = Files.writeString(
+                temporary.resolve("node.properties"), """
+                raft.clusterId=00000000-0000-4000-8000-000000000001
+                raft.nodeId=1
+                raft.peers=1=127.0.0.1:9876:19876,2=127.0.0.1:9877:19877
+                raft.dataDir=%s
+                raft.accessPolicy=%s
+                """.formatted(temporary.resolve("data"), policy));
+        Path output = temporary.resolve("output");
+
+        assertThat(mqnamesrv(output, "-c", file.toString(), "-p").waitFor()).isZero();
+
+        assertThat(Files.readAllLines(output))
+                .filteredOn(line -> line.startsWith("mqnamesrv: error: "))
+                .satisfiesExactly(
+                        key -> assertThat(key).contains("no cluster key", "ns keygen"),
+                        mode -> assertThat(mode).contains("raft.accessPolicy", "mode has a wrong value"));
+    }
+
+    @Test
     void aNodeThatIsToRunAControllerSaysSoEverywhereAndIsReady() throws Exception {
         List<Integer> ports = FreePorts.take(3);
         Path file = Files.writeString(temporary.resolve("node.properties"), """

@@ -32,9 +32,10 @@ import java.util.function.Supplier;
  * Applies the present policy to requests according to its mode, and reports what is or would be refused. It also signs
  * the node's own requests.
  *
- * <p>Unless a policy is enforced, an anonymous caller gets what a stock NameServer gives. To see other callers or to
- * control failover, it needs the admin token or an operator's identity. An enforced policy decides alone, and the token
- * then counts only for cluster commands. Thread-safe.
+ * <p>Unless a policy is enforced, an anonymous caller gets what a stock NameServer gives, and may also drain brokers
+ * and read events and diagnostics. To see other callers or to control failover, it needs the admin token or an
+ * operator's identity. An enforced policy decides alone, and the token then counts only for cluster commands.
+ * Thread-safe.
  */
 public final class AccessControl {
     private static final int OWN_SECRET_BYTES = 32;
