@@ -43,6 +43,9 @@ final class ComposeExampleE2E {
         services.map(name, "environment").forEach((key, value) -> variables.put(key.toString(), value.toString()));
         variables.put("RAFTNS_NODE_CLASSPATH", TestJvm.classPath());
         variables.put("RAFTNS_DEFAULT_DATA_DIR", scratch.resolve("data").toString());
+        variables.put(
+                "RAFTNS_RAFT_CLUSTER_KEY",
+                Files.createFile(scratch.resolve("cluster.pem")).toString());
         variables.put("RAFTNS_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts);
 
         Scripts.Result printed = new Scripts(scratch).run(node);

@@ -210,7 +210,7 @@ final class NodeAssembly {
                 replication.barrier(),
                 time,
                 time);
-        leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
+        leaderAge = replication.leaderContact();
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         notifier = new BrokerNotifier(

@@ -500,7 +500,7 @@ public final class NodeCore {
 
     /** A leader from which the node applies nothing counts as none. Isolation takes two checks, unlike a mere pause. */
     private boolean isWithoutLeader() {
-        boolean isStuck = progress.standsStill() && isolation.isIsolated();
+        boolean isStuck = progress.standsStill() && raft.leaderAge().isBehind() && isolation.isIsolated();
         return portsOpen
                 && isolation.isLeaderSilent()
                 && (isStuck || !raft.leadership().current().hasLeader());

@@ -176,6 +176,18 @@ class TakeoverIT {
     }
 
     @Test
+    void aServerThatListsFewerBrokersGivesTheRouteIfTheOthersGiveNone() throws Exception {
+        ScriptedStock complete = stock(ServerTls.disabled());
+        complete.group("broker-b", "broker-b.example:10911");
+        stock(ServerTls.disabled());
+        start();
+
+        complete.lookupRefusals.set(Integer.MAX_VALUE);
+
+        assertThat(lookUp("orders").code()).isZero();
+    }
+
+    @Test
     void aRestartedServerDoesNotStandInForACompleteOneThatFailsAPoll() throws Exception {
         stock.add(new ScriptedStock(ServerTls.disabled()));
         ScriptedStock complete = stock(ServerTls.disabled());

@@ -5,4 +5,9 @@ package io.github.raftns.namesrv.replication.leadership;
 public interface LeaderAge {
     /** Returns 0 on a leader that a quorum has recently confirmed, and -1 if there was no contact since the start. */
     long millis();
+
+    /** Returns whether a leader is known to have applied more than this node. */
+    default boolean isBehind() {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
  * follower has reached the applied index in the reply. So a lagging follower is as stale as an isolated one. On a
  * leader it counts from the start of the last successful ReadIndex, so a paused leader shows its true age. Thread-safe.
  */
-public final class LeaderContact {
+public final class LeaderContact implements LeaderAge {
     private final MonotonicClock clock;
     private final BooleanSupplier leading;
     private final Supplier<LogIndex> applied;
@@ -46,6 +47,16 @@ public final class LeaderContact {
         }
         long age = TimeUnit.NANOSECONDS.toMillis(Math.max(0, clock.nanoTime() - known.atNanos()));
         return OptionalLong.of(age <= leaderGrace.toMillis() && leading.getAsBoolean() ? 0 : age);
+    }
+
+    @Override
+    public long millis() {
+        return ageMillis().orElse(-1);
+    }
+
+    @Override
+    public boolean isBehind() {
+        return last.get().at(applied.get()).ahead() != null;
     }
 
     /** Records a successful ReadIndex. {@code askedNanos} is the value of {@link #now} before it was requested. */

@@ -23,6 +23,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * Keeps the node's incomplete routes from everybody during a takeover. Called on event loops.
  *
  * <ul>
- *   <li>A read of a stock client or broker gets a stock server's answer. A lookup that none answers within 2 s gets
- *       the node's own routes, as from a restarted stock server: a closed connection would fail a consumer's start,
- *       and on any error code a stock producer creates the topic on default brokers.
+ *   <li>A read of a stock client or broker gets a stock server's answer. If those that list the most brokers answer no
+ *       lookup within 2 s, it gets another one's route, or else the node's own, as from a restarted stock server. A
+ *       closed connection would fail a consumer's start, and on any error code a stock producer creates the topic.
  *   <li>A native client that reads routes is told to try another server, since a stock server's answer has no index.
  *   <li>A slave is told to register later while its master is missing here. It would otherwise be told that it has no
  *       master, or that it now has the lowest id, and the stock servers answer it rightly meanwhile.
@@ -41,10 +42,11 @@ import org.slf4j.LoggerFactory;
 final class StockRelay implements RequestRelay {
     private static final Logger LOG = LoggerFactory.getLogger(StockRelay.class);
 
-    /** This is below the 3 s for which a stock client waits. */
+    /** These three add up to less than the 3 s for which a stock client waits. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LAST_TIMEOUT = Duration.ofMillis(500);
 
     private static final Response NOT_YET = Response.error(
             ResponseCode.SYSTEM_BUSY,
@@ -70,7 +72,9 @@ final class StockRelay implements RequestRelay {
             return refuseIf(
                     readsRoutes(code) || code == RequestCode.LOOKUP_TOPICS || code == RequestCode.WATCH, context);
         }
-        boolean isRelayed = readsRoutes(code) || code == RequestCode.GET_KV || code == RequestCode.LIST_KV;
+        // Nothing limits the one-way requests in flight, and nobody sees their answers.
+        boolean isRelayed = !call.header().oneway()
+                && (readsRoutes(code) || code == RequestCode.GET_KV || code == RequestCode.LIST_KV);
         if (isRelayed) {
             relay(context, call);
         }
@@ -114,7 +118,16 @@ final class StockRelay implements RequestRelay {
                 OutgoingRequest.of(call.header().code(), call.asSent().extFields());
         context.releaseView();
         if (call.request() instanceof LookupRouteRequest lookup) {
-            lookUp(context, request, lookup, clock.nanoTime() + TIMEOUT.toNanos());
+            lookUpUntil(clock.nanoTime() + TIMEOUT.toNanos(), request, lookup)
+                    .thenApply(answer -> answer.orElseGet(() -> ownRoute(context, lookup)))
+                    .whenComplete((answer, fault) -> {
+                        if (fault == null) {
+                            context.reply(answer);
+                        } else {
+                            LOG.error("event=lookup-failed topic={}", Printable.field(lookup.topic()), fault);
+                            context.closeInstead();
+                        }
+                    });
         } else {
             servers.ask(request, TIMEOUT)
                     .whenComplete((reply, failure) ->
@@ -123,29 +136,38 @@ final class StockRelay implements RequestRelay {
     }
 
     /** Repeats the lookup until the deadline, because the next poll replaces a connection that has ended. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the stage replies or repeats, whatever its result
-    private void lookUp(
-            RequestContext context, OutgoingRequest request, LookupRouteRequest lookup, long deadlineNanos) {
+    private CompletableFuture<Optional<Response>> lookUpUntil(
+            long deadlineNanos, OutgoingRequest request, LookupRouteRequest lookup) {
         Duration left = Duration.ofNanos(deadlineNanos - clock.nanoTime());
         if (!left.isPositive()) {
-            context.reply(context.refreshView()
-                    .route(lookup.topic(), lookup.standardJson(), lookup.zone(), context.addresses())
-                    .map(Response::ok)
-                    .orElseGet(
-                            () -> FrameworkReplies.unknownTopic(lookup.topic().value())));
-            return;
+            return servers.askOthers(request, LAST_TIMEOUT)
+                    .handle((reply, _) -> routeReply(reply, lookup).filter(_ -> reply.isSuccess()));
         }
-        servers.ask(request, left)
-                .whenComplete((reply, _) -> Optional.ofNullable(reply)
-                        .flatMap(given -> routeReply(given, lookup))
-                        .ifPresentOrElse(
-                                context::reply,
-                                () -> timers.after(
-                                        RETRY_INTERVAL, () -> lookUp(context, request, lookup, deadlineNanos))));
+        return servers.ask(request, left)
+                .handle((reply, _) -> routeReply(reply, lookup))
+                .thenCompose(answer -> answer.isPresent()
+                        ? CompletableFuture.completedFuture(answer)
+                        : retryInterval().thenCompose(_ -> lookUpUntil(deadlineNanos, request, lookup)));
     }
 
-    /** Returns nothing unless the reply is a route or "no such topic". This node's requests get standard JSON. */
+    private CompletableFuture<Void> retryInterval() {
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        timers.after(RETRY_INTERVAL, () -> passed.complete(null));
+        return passed;
+    }
+
+    private static Response ownRoute(RequestContext context, LookupRouteRequest lookup) {
+        return context.refreshView()
+                .route(lookup.topic(), lookup.standardJson(), lookup.zone(), context.addresses())
+                .map(Response::ok)
+                .orElseGet(() -> FrameworkReplies.unknownTopic(lookup.topic().value()));
+    }
+
+    /** Returns nothing unless there is a reply, and it is a route or "no such topic". This node's requests get standard JSON. */
     private static Optional<Response> routeReply(IncomingResponse reply, LookupRouteRequest lookup) {
+        if (reply == null) {
+            return Optional.empty();
+        }
         if (reply.code() == ResponseCode.TOPIC_NOT_EXIST || (reply.isSuccess() && lookup.standardJson())) {
             return Optional.of(response(reply, reply.body()));
         }

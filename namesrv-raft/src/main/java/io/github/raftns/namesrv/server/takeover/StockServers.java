@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * methods.
  */
 final class StockServers implements AutoCloseable {
-    /** A server that is silent for this long counts as down. */
+    /** A server whose polls fail for this long counts as down. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A node stamps its reply to an extended request with its id, and a stock server ignores the field. */
@@ -52,13 +52,12 @@ final class StockServers implements AutoCloseable {
         }
     }
 
-    private record Answer(Server server, long nanos) {}
-
     private final List<HostPort> addresses;
     private final List<RpcClient> clients;
     private final Supplier<CompletableFuture<Void>> tlsPrepared;
     private final MonotonicClock clock;
-    private final Map<HostPort, Answer> lastAnswers = new HashMap<>(); // owned by the takeover's thread
+    private final Map<HostPort, Server> lastAnswers = new HashMap<>(); // owned by the takeover's thread
+    private final Map<HostPort, Long> failingSinceNanos = new HashMap<>(); // likewise
     private volatile List<Server> answering = List.of();
     private volatile List<Server> withMostBrokers = List.of();
 
@@ -85,12 +84,13 @@ final class StockServers implements AutoCloseable {
     /** Returns what each server listed last, also one that is down: the others may have restarted, and lack that. */
     List<RouteGroup> lastListedGroups() {
         return lastAnswers.values().stream()
-                .flatMap(answer -> answer.server().groups().stream())
+                .flatMap(server -> server.groups().stream())
                 .toList();
     }
 
     /** Asks all addresses for their brokers, waits for the replies, and returns the reasons if all count as down. */
     Optional<String> refresh() {
+        long askedNanos = clock.nanoTime();
         Map<HostPort, CompletableFuture<Server>> replies = new LinkedHashMap<>();
         for (HostPort address : addresses) {
             replies.put(
@@ -102,21 +102,21 @@ final class StockServers implements AutoCloseable {
                             .map(known -> listBrokers(known, RpcException.class))
                             .orElseGet(() -> connect(address, 0)));
         }
-        Map<HostPort, Server> listed = new HashMap<>();
         List<String> problems = new ArrayList<>();
         replies.forEach((address, reply) -> {
             try {
-                listed.put(address, reply.join());
+                lastAnswers.put(address, reply.join());
+                failingSinceNanos.remove(address);
             } catch (CompletionException failed) {
+                failingSinceNanos.putIfAbsent(address, askedNanos);
                 problems.add(address + ": " + Futures.cause(failed).getMessage());
             }
         });
         long nowNanos = clock.nanoTime();
-        listed.forEach((address, server) -> lastAnswers.put(address, new Answer(server, nowNanos)));
         List<Server> found = replies.keySet().stream()
+                .filter(lastAnswers::containsKey)
+                .filter(address -> nowNanos - failingSinceNanos.getOrDefault(address, nowNanos) < TIMEOUT.toNanos())
                 .map(lastAnswers::get)
-                .filter(answer -> answer != null && nowNanos - answer.nanos() < TIMEOUT.toNanos())
-                .map(Answer::server)
                 .toList();
         if (found.isEmpty()) {
             return Optional.of("no stock NameServer of raft.takeOverFrom answers: " + String.join("; ", problems));
@@ -174,10 +174,22 @@ final class StockServers implements AutoCloseable {
      *
      * @return the first success, or else any reply once all have answered or timed out; fails if none has answered
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // each of these stages only completes the result
     CompletableFuture<IncomingResponse> ask(OutgoingRequest request, Duration timeout) {
+        return askAll(withMostBrokers, request, timeout);
+    }
+
+    /** Sends a read to the servers that {@link #ask} leaves out, and completes as that does. */
+    CompletableFuture<IncomingResponse> askOthers(OutgoingRequest request, Duration timeout) {
+        List<Server> asked = withMostBrokers;
+        return askAll(
+                answering.stream().filter(server -> !asked.contains(server)).toList(), request, timeout);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // each of these stages only completes the result
+    private static CompletableFuture<IncomingResponse> askAll(
+            List<Server> servers, OutgoingRequest request, Duration timeout) {
         CompletableFuture<IncomingResponse> result = new CompletableFuture<>();
-        List<CompletableFuture<IncomingResponse>> replies = withMostBrokers.stream()
+        List<CompletableFuture<IncomingResponse>> replies = servers.stream()
                 .map(server -> server.connection().send(request, timeout).thenApply(reply -> {
                     if (reply.isSuccess()) {
                         result.complete(reply);

@@ -42,6 +42,19 @@ class LeaderContactTest {
     }
 
     @Test
+    void aNodeIsBehindOnlyWhileItLacksWhatALeaderHasApplied() {
+        contact.accepted(contact.now(), new LogIndex(10));
+        time.advance(Duration.ofMinutes(1));
+        assertThat(contact.isBehind()).isFalse();
+
+        contact.accepted(contact.now(), new LogIndex(11));
+        assertThat(contact.isBehind()).isTrue();
+
+        applied.set(new LogIndex(11));
+        assertThat(contact.isBehind()).isFalse();
+    }
+
+    @Test
     void aContactCountsOnlyOnceThisNodeHasAppliedTheLeadersIndex() {
         contact.accepted(contact.now(), new LogIndex(11));
         assertThat(contact.ageMillis()).isEmpty();
