@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.raftns.e2e.Rounds;
 import io.github.raftns.namesrv.testing.MonitoringFiles;
-import io.github.raftns.namesrv.testing.MonitoringFiles.Query;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class KubernetesPageE2E {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesPageE2E.class);
     private static final List<String> PODS = List.of("raftns-0", "raftns-1", "raftns-2");
+    private static final String BACKUP_AGE = "raftns_backup_age_seconds";
 
     @AutoClose
     private static Shell shell;
@@ -76,15 +78,8 @@ final class KubernetesPageE2E {
 
     @Test
     @Order(1)
-    void everyQueryOfTheDashboardReturnsData() throws Exception {
-        for (Query query : MonitoringFiles.dashboard()) {
-            String expression = query.expression()
-                    .replace("$cluster", "")
-                    .replace("$namespace", "mq")
-                    .replace("$job", "pods")
-                    .replace("$instance", ".*");
-            eventually(expression).until(() -> !prometheus.query(expression).isEmpty());
-        }
+    void everyQueryOfTheDashboardThatNeedsNoBackupReturnsData() throws Exception {
+        awaitDataOfQueries(expression -> !expression.contains(BACKUP_AGE));
     }
 
     @Test
@@ -110,6 +105,20 @@ final class KubernetesPageE2E {
 
     @Test
     @Order(3)
+    void theCronJobTakesABackupThatTheDashboardShowsAndThatCanBeFetched() throws Exception {
+        nodes.follow("A daily backup", 1);
+        awaitDataOfQueries(expression -> expression.contains(BACKUP_AGE));
+
+        nodes.follow("A daily backup", 2);
+
+        assertThat(shell.run("kubectl -n mq exec -i raftns-0 -- sh -c 'cat > /tmp/fetched && ns inspect /tmp/fetched"
+                        + " --rows --prefix kv/test' < cluster.backup && rm cluster.backup"))
+                .contains("key-");
+        nodes.assertHealthy(3);
+    }
+
+    @Test
+    @Order(4)
     void theClusterGrowsToFiveAndShrinksToThree() throws Exception {
         assertThat(nodes.follow("Grow and shrink", 1))
                 .contains("raise 'replicas'")
@@ -122,7 +131,7 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void bothBrokersGetNewAddressesWhileAnAlertNamesAPodThatCannotStart() throws Exception {
         nodes.kubectl("set image pod/raftns-2 raftns=NO-VALID-NAME");
 
@@ -140,7 +149,7 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aPodWhoseClaimWasDeletedCopiesTheState() throws Exception {
         nodes.follow("A lost volume", 1);
 
@@ -149,7 +158,7 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void allPodsReturnWithTheirState() throws Exception {
         nodes.write();
         nodes.follow("Deleted pods", 1);
@@ -158,7 +167,7 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aLostMajorityFiresACriticalAlertAndIsRecovered() throws Exception {
         assertThat(nodes.follow("A lost majority", 1)).contains("--confirm");
         prometheus.awaitFiring("critical", "pods has no leader.");
@@ -169,7 +178,7 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void podsWithoutVolumesWaitAndAreRestoredFromABackup() throws Exception {
         nodes.follow("Backup and restore", 1);
         nodes.loseAllVolumes();
@@ -179,11 +188,26 @@ final class KubernetesPageE2E {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void theRestoredClusterElectsAMasterThatHasEveryAcknowledgedMessage() throws Exception {
         brokers.replaceMaster(1);
 
         brokers.assertNewGroupReadsEverything();
+    }
+
+    private static void awaitDataOfQueries(Predicate<String> chosen) throws IOException {
+        List<String> expressions = MonitoringFiles.dashboard().stream()
+                .map(query -> query.expression()
+                        .replace("$cluster", "")
+                        .replace("$namespace", "mq")
+                        .replace("$job", "pods")
+                        .replace("$instance", ".*"))
+                .filter(chosen)
+                .toList();
+        assertThat(expressions).isNotEmpty();
+        for (String expression : expressions) {
+            eventually(expression).until(() -> !prometheus.query(expression).isEmpty());
+        }
     }
 
     private static Instant timeOf(String text, String log) {
