@@ -125,7 +125,8 @@ public record LifecycleStatus(
 
     private static List<String> warnings(MemberReports reports, List<Member> listed) {
         Membership membership = reports.self().membership();
-        if (!membership.established()) {
+        // A new member that catches up first applies the memberships from before it was added.
+        if (!membership.established() || membership.member(reports.self().id()).isEmpty()) {
             return List.of();
         }
         List<String> warnings = new ArrayList<>();

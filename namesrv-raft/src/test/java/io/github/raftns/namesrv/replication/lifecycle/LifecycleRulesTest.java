@@ -296,4 +296,9 @@ class LifecycleRulesTest {
         assertThat(status.isActiveMember()).isTrue();
         assertThat(status.warnings()).singleElement().asString().contains("raft.peers=n1=host-1:9876:9877,n2=");
     }
+
+    @Test
+    void aNewMemberThatHasNotAppliedItsOwnAdditionAdvisesNoListWithoutItself() {
+        assertThat(statusOf(follower(4), leader(1)).warnings()).isEmpty();
+    }
 }
