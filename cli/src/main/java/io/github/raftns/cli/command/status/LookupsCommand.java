@@ -106,7 +106,10 @@ public final class LookupsCommand implements Callable<Integer> {
 
     private void print(FailedLookupReport report) {
         if (report.getNamesCount() == 0) {
-            ns.print(search.isEmpty() ? "No lookup has failed in the last hour." : "No failed lookup matches.");
+            ns.print(
+                    search.isEmpty()
+                            ? "No lookup has failed in the last hour, except of topics that have a route by now."
+                            : "No failed lookup matches.");
         } else {
             Table table = new Table("ASKED FOR", "LIKELY MEANT", "LOOKUPS", "FIRST", "LAST", "NODES", "CALLERS");
             for (FailedLookup name : report.getNamesList()) {
