@@ -82,6 +82,6 @@
  * <p>A request passes from {@code NameServerClient} through {@code NameServer} and {@code AsyncNameServer} to the
  * packages {@code route} and {@code call}. {@code ClientComponents} builds them all and owns the client's threads: one
  * event loop, one timer, and the virtual threads of {@code ApplicationExecutors} for the application's code. Any thread
- * may use a client. {@code docs/client.md} has whole programs, and {@code docs/design/client.md} its behaviour in failures.
+ * may use a client. {@code docs/client.md} has whole programs, and {@code docs/design/client.md} the design.
  */
 package io.github.raftns.client;
