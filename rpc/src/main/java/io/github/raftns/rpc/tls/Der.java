@@ -7,7 +7,7 @@ import java.util.HexFormat;
  * Writes the little of ASN.1's DER for which the JDK has no public API. It reads none.
  *
  * <p>Bouncy Castle would do this, but it must not be on the class path at all. Netty loads it wherever it finds it,
- * which delays the start of every node that has a certificate. {@code docs/design/decisions/0001-dependencies.md} says more.
+ * which delays the start of every node that has a certificate. See docs/design/decisions/0001-dependencies.md.
  */
 final class Der {
     static final int INTEGER = 0x02;

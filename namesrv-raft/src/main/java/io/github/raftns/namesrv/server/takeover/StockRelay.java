@@ -163,7 +163,7 @@ final class StockRelay implements RequestRelay {
                 .orElseGet(() -> FrameworkReplies.unknownTopic(lookup.topic().value()));
     }
 
-    /** Returns nothing unless there is a reply, and it is a route or "no such topic". This node's requests get standard JSON. */
+    /** Returns nothing for no reply, or one that is no route or "no such topic". This node gets standard JSON. */
     private static Optional<Response> routeReply(IncomingResponse reply, LookupRouteRequest lookup) {
         if (reply == null) {
             return Optional.empty();
