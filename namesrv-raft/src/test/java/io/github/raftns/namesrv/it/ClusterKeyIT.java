@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +157,26 @@ class ClusterKeyIT {
             PrivateFiles.replace(keyOf(1), next);
             TestNodes.reloadFiles(cluster.node(1));
             assertThat(listMembers(cluster, 1, copy)).contains("does not accept the token");
+        }
+    }
+
+    @Test
+    void aConnectionThatWasNeverUsedEndsWithItsCertificateAndIsNoRefusal() throws Exception {
+        try (Cluster cluster = Cluster.start(directory, 2, Map.of());
+                SSLSocket unused = (SSLSocket) RaftPortClient.connect(cluster, 1, showing(key()))) {
+            unused.startHandshake();
+            String old = Files.readString(key());
+            String next = ClusterKey.generate();
+
+            for (String step : List.of(old + next, next + old, next)) {
+                PrivateFiles.replace(key(), step);
+                cluster.numbers().forEach(node -> TestNodes.reloadFiles(cluster.node(node)));
+                cluster.healAndVerify();
+            }
+
+            assertThat(answers(unused)).isFalse();
+            assertThat(TestNodes.refusals(cluster.node(1)).count(RefusalLog.Result.REFUSED))
+                    .isZero();
         }
     }
 

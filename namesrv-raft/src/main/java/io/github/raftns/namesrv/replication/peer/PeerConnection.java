@@ -96,7 +96,11 @@ final class PeerConnection extends ChannelDuplexHandler {
                 refused = true;
                 channel.close();
             }
-            whyUntrusted().ifPresent(this::refuse); // a handshake that resumes a session verifies no certificate
+            if (encryption != null && dialled == null) {
+                closeIfUntrusted(); // it was checked at its handshake, and the certificates may have changed since
+            } else {
+                whyUntrusted().ifPresent(this::refuse);
+            }
             if (dialled != null && encryption != null && !refused) {
                 tls.failedHandshakes.remove(dialled);
             }
@@ -114,6 +118,8 @@ final class PeerConnection extends ChannelDuplexHandler {
             givenUp |= handshake.cause() instanceof SslHandshakeTimeoutException;
             endAfter(handshake.cause());
         } else if (event instanceof SslHandshakeCompletionEvent && dialled == null) {
+            encryption = context.pipeline().get(SslHandler.class);
+            whyUntrusted().ifPresent(this::refuse); // a handshake that resumes a session verifies no certificate
             redialWithTls();
         }
         context.fireUserEventTriggered(event);
